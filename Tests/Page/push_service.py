@@ -4,6 +4,7 @@ import base64
 import json
 import os
 import threading
+from typing import TYPE_CHECKING
 
 import http_ece
 import pytest
@@ -12,7 +13,9 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid02
 
 from blackbox.http_server import HTTPServer, Request, Response
-from conftest import Person
+
+if TYPE_CHECKING:
+    from conftest import Person
 
 # Chromium only has its own push service, and without a window no notifications.
 ALLOWED = """
@@ -66,6 +69,6 @@ def pushes():
         yield service
 
 
-def allow(one: Person, pushes: PushService) -> None:
+def allow(one: "Person", pushes: PushService) -> None:
     """Lets the browser show notifications, and gives it a subscription of the test's push service."""
     one.context.add_init_script(ALLOWED % json.dumps(pushes.subscription(one.name)))
