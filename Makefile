@@ -76,7 +76,7 @@ test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
 	.ci/build debug stonepot stonepot-load sealed-bid
 	$(if $(ONLY),PYTEST_ADDOPTS='-k "$(ONLY)"' .ci/test browsers,.ci/test scripts browsers)
 test-released: setup-test page-list ## stores and clients of releases
-	.ci/build debug stonepot stonepot-load auction
+	.ci/build debug stonepot stonepot-load auction quiz
 	BUILT='$(DEBUG)/stonepot' Tests/Released/run
 test-tsan: setup-test page-list ## with the thread sanitizer
 	.ci/sanitize thread

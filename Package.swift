@@ -497,9 +497,12 @@ let package = Package(
     .executableTarget(
       name: "test-rooms", dependencies: ["StonepotRooms"], path: "Tests/OwnRooms/Rules", packageAccess: false),
 
-    // A program of release 0.4.0, which must go on compiling.
+    // Programs of releases 0.4.0 and 0.5.0, which must go on compiling.
     .executableTarget(
       name: "auction", dependencies: ["StonepotRooms"], path: "Tests/Released/ae2da32/library/Sources/auction",
+      packageAccess: false),
+    .executableTarget(
+      name: "quiz", dependencies: ["StonepotRooms"], path: "Tests/Released/65e5d4d/library/Sources/quiz",
       packageAccess: false),
   ],
   swiftLanguageModes: [.v6]

@@ -1,7 +1,7 @@
 # docs/operate/kubernetes.md has the steps.
 
 # The image of `make package`, in your registry.
-image: localhost/stonepot:0.5.0
+image: localhost/stonepot:0.6.0
 imagePullSecrets: []
 
 # A Secret that you create; by default it has the release's name. Its keys become files in /etc/stonepot.
