@@ -22,13 +22,17 @@ extension CollaborativeOrder {
   package mutating func amend(_ index: Int, to new: OrderItem?) -> Amendment {
     guard let frozen = shares, !frozen.isEmpty else { preconditionFailure("an order that is \(status) has no shares") }
     let (before, eater) = (self, eater(of: items[index]))
+    // Losing their last item must not make an onlooker of somebody who has a share.
+    if excludesOnlookers, let place = participants.firstIndex(where: { $0.id == eater }) {
+      participants[place].isReady = true
+    }
     items.replaceSubrange(index...index, with: new.map { [$0] } ?? [])
     charges = charges.following(before.items, to: items)
     if split == .itemized, let share = frozen.first(where: { $0.participant == payer(of: eater) }) {
       fitCharges(to: share, before: before)
     }
-    let people = frozen.map(\.participant)
-    let weights = people.map { weight(of: $0, inChangeFor: eater) }
+    let (people, onlookers) = (frozen.map(\.participant), onlookers)
+    let weights = people.map { onlookers.contains($0) ? 0 : weight(of: $0, inChangeFor: eater) }
     func parts(_ amount: Money) -> [ParticipantID: Money] {
       let sizes = Apportionment.divide(max(amount, .zero - amount), by: weights)
       return Dictionary(zip(people, sizes.map { amount < .zero ? .zero - $0 : $0 }), uniquingKeysWith: +)

@@ -33,6 +33,8 @@ public struct CollaborativeOrder: Sendable, Equatable {
   public var split: Split
   /// Who pays for whom: the key is the participant who is paid for. Chains are not possible.
   public var payers: [ParticipantID: ParticipantID] = [:]
+  /// Whether somebody who has only looked in pays nothing. That holds for a remembered split, until anybody chooses one.
+  public var excludesOnlookers = false
   public var status: OrderStatus
   /// When the order expires in any case; nil: never.
   public var deadline: Timestamp?

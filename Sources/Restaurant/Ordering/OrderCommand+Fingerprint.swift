@@ -137,6 +137,7 @@ extension StableHasher {
     switch split {
     case .equal: combine("equal")
     case .itemized: combine("itemized")
+    case .remembered(let isEqual): combine(isEqual ? .equal : OrderCommand.SplitRequest.itemized)
     case .custom(let parts):
       combine("custom")
       combine(parts)

@@ -123,6 +123,8 @@ public indirect enum OrderCommand: Sendable, Equatable {
   public enum SplitRequest: Sendable, Equatable {
     case equal
     case itemized
+    /// The split of a circle's last order, equal or itemized, without onlookers. Clients cannot send this.
+    case remembered(isEqual: Bool)
     /// In major units.
     case custom([ParticipantID: DecimalNumber])
     /// In percent: 33.33 is 3 333 basis points.

@@ -15,7 +15,7 @@ public enum OrderEvent: Sendable, Equatable {
   case quantityUpdated(id: String, quantity: Int)
   /// The item after the change.
   indirect case itemUpdated(OrderItem)
-  case splitUpdated(Split, payers: [ParticipantID: ParticipantID] = [:])
+  case splitUpdated(Split, payers: [ParticipantID: ParticipantID] = [:], excludesOnlookers: Bool = false)
   case readyChanged(ParticipantID, isReady: Bool)
   case dietaryNoteSet(ParticipantID, String?)
   case locked

@@ -59,7 +59,7 @@ extension ServerMessage {
           writer.field("itemId", id)
           writer.field("quantity", quantity)
         }
-      case .splitUpdated(let split, _):
+      case .splitUpdated(let split, _, _):
         change("split_updated", &writer) { $0.field("splitType", word: split.word) }
       case .finalized:
         writer.field("type", word: "order_finalized")
@@ -156,9 +156,10 @@ extension JSONWriter {
     case .itemUpdated(let item):
       key("item")
       self.item(item, currency)
-    case .splitUpdated(let split, let payers):
+    case .splitUpdated(let split, let payers, let excludesOnlookers):
       self.split(split, currency)
       self.payers(payers)
+      if excludesOnlookers { field("excludesOnlookers", true) }
     case .readyChanged(let participant, let isReady):
       field("participantId", participant.value)
       field("ready", isReady)

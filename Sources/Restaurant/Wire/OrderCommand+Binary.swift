@@ -246,12 +246,15 @@ extension OrderCommand.SplitRequest {
     case custom = 3
     case percentage = 4
     case shares = 5
+    case rememberedEqual = 6
+    case rememberedItemized = 7
   }
 
   fileprivate func write(to writer: inout BinaryWriter) {
     switch self {
     case .equal: writer.write(byte: Kind.equal.rawValue)
     case .itemized: writer.write(byte: Kind.itemized.rawValue)
+    case .remembered(let isEqual): writer.write(byte: (isEqual ? Kind.rememberedEqual : .rememberedItemized).rawValue)
     case .custom(let parts): writer.write(parts, as: Kind.custom.rawValue)
     case .percentage(let parts): writer.write(parts, as: Kind.percentage.rawValue)
     case .shares(let parts): writer.write(parts, as: Kind.shares.rawValue)
@@ -263,6 +266,8 @@ extension OrderCommand.SplitRequest {
     switch Kind(rawValue: byte) {
     case .equal: self = .equal
     case .itemized: self = .itemized
+    case .rememberedEqual: self = .remembered(isEqual: true)
+    case .rememberedItemized: self = .remembered(isEqual: false)
     case .custom: self = .custom(try reader.parts())
     case .percentage: self = .percentage(try reader.parts())
     case .shares: self = .shares(try reader.parts())

@@ -49,6 +49,7 @@ extension JSONWriter {
     if let wanted = order.fulfilment { fulfilment(wanted, currency) }
     split(order.split, currency)
     payers(order.payers)
+    if order.excludesOnlookers { field("excludesOnlookers", true) }
     if let shares = order.shares { self.shares(shares, currency) }
     field("status", order.status.rawValue)
     if let deadline = order.deadline { field("deadline", deadline.millis) }

@@ -112,7 +112,11 @@ extension SplitMix64 {
           quantity: optional { $0.decimal() }, price: optional { $0.decimal() },
           customization: optional { $0.text() }, choice: optional { $0.choice() }))
     case 6:
-      .updateSplit(pick([.equal, .itemized, .custom(parts()), .percentage(parts()), .shares(parts())]))
+      .updateSplit(
+        pick([
+          .equal, .itemized, .remembered(isEqual: once(in: 2)), .custom(parts()), .percentage(parts()),
+          .shares(parts()),
+        ]))
     case 17: .payFor(ParticipantID(text()), isPaying: once(in: 2))
     case 7: .finalize(pick([.group, .individual]), seen: optional { SequenceNumber(Int64($0.below(100))) })
     case 8: .lock

@@ -46,9 +46,10 @@ extension CollaborativeOrder {
     case .quantityUpdated(let id, let quantity): changeItem(id, by: actor) { $0.quantity = quantity }
     case .itemUpdated(let item): changeItem(item.id, by: actor) { $0 = item }
     case .undone(let id): undoable[id] = nil
-    case .splitUpdated(let split, let payers):
+    case .splitUpdated(let split, let payers, let excludesOnlookers):
       self.split = split
       self.payers = payers
+      self.excludesOnlookers = excludesOnlookers
     case .readyChanged(let id, let isReady):
       guard let index = participants.firstIndex(where: { $0.id == id }) else { return }
       participants[index].isReady = isReady

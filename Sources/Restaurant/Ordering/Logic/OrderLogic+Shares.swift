@@ -37,6 +37,7 @@ extension OrderLogic {
 
   /// Each participant's part of the charges, in joining order. The parts of a charge add up to it.
   package static func dividedCharges(of order: CollaborativeOrder) -> [Charges] {
+    if order.excludesOnlookers { return order.withoutOnlookers(whoGet: Charges(), dividedCharges) }
     let (totals, weights, charges) = (order.totals, order.weights, order.charges)
     func parts(_ amount: Money, _ charge: Charge) -> [Money] {
       Apportionment.divide(amount, by: charge.allocation == .equal ? weights.map { _ in 1 } : weights)
@@ -64,6 +65,7 @@ extension OrderLogic {
   }
 
   private static func divide(_ order: CollaborativeOrder, with charges: Charges) -> [Money] {
+    if order.excludesOnlookers { return order.withoutOnlookers(whoGet: .zero) { divide($0, with: charges) } }
     let taxes = order.itemizedTaxes
     var charges = charges
     if taxes != nil { charges.tax.amount = .zero }
@@ -93,6 +95,26 @@ extension OrderLogic {
 }
 
 extension CollaborativeOrder {
+  /// Those who pay no share: they have no item, have not said that they are done, and nobody pays for them.
+  var onlookers: Set<ParticipantID> {
+    guard excludesOnlookers else { return [] }
+    let idle = participants.filter { !$0.isReady && $0.id != owner && payers[$0.id] == nil }
+    return Set(idle.map(\.id)).subtracting(items.map(\.addedBy))
+  }
+
+  /// Divides as if the onlookers had not come.
+  ///
+  /// - Returns: a part for each participant, in joining order.
+  fileprivate func withoutOnlookers<Part>(whoGet nothing: Part, _ divide: (CollaborativeOrder) -> [Part]) -> [Part] {
+    let onlookers = onlookers
+    var order = self
+    order.excludesOnlookers = false
+    order.participants.removeAll { onlookers.contains($0.id) }
+    guard !order.participants.isEmpty else { return participants.map { _ in nothing } }
+    var parts = divide(order)[...]
+    return participants.map { onlookers.contains($0.id) ? nothing : parts.removeFirst() }
+  }
+
   /// The participants' weights for the items, in joining order. Not used for custom amounts.
   fileprivate var weights: [Int64] {
     switch split {

@@ -7,14 +7,17 @@ extension Decision {
     let split = try OrderLogic.split(request, of: order)
     // If everybody has a part of their own, nobody can pay for others.
     let payers = split == .equal || split == .itemized ? order.payers : [:]
-    return split == order.split && payers == order.payers ? [.unchanged] : [.splitUpdated(split, payers: payers)]
+    let isRemembered = if case .remembered = request { true } else { false }
+    if split == order.split, payers == order.payers, isRemembered == order.excludesOnlookers { return [.unchanged] }
+    return [.splitUpdated(split, payers: payers, excludesOnlookers: isRemembered)]
   }
 
   func pay(for id: ParticipantID, _ isPaying: Bool) throws(OrderRejection) -> [OrderEvent] {
     try requireUnlocked()
     _ = try participant(id)
     let payers = OrderLogic.payers(order.payers, after: actor.id, paysFor: id, isPaying)
-    return payers == order.payers ? [.unchanged] : [.splitUpdated(order.split, payers: payers)]
+    if payers == order.payers { return [.unchanged] }
+    return [.splitUpdated(order.split, payers: payers, excludesOnlookers: order.excludesOnlookers)]
   }
 }
 
@@ -49,6 +52,7 @@ extension OrderLogic {
     switch request {
     case .equal: return .equal
     case .itemized: return .itemized
+    case .remembered(let isEqual): return isEqual ? .equal : .itemized
     case .custom(let amounts):
       let parts = try parts(amounts, of: people, "data.amounts") { number throws(OrderRejection) in
         try currency.amount(number, "each of data.amounts", atMost: total, else: .invalidSplit)

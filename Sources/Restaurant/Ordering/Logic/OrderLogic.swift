@@ -99,12 +99,12 @@ public enum OrderLogic: RoomLogic {
 
   public static func hasEnded(_ state: OrderRoom) -> Bool { state.order?.status.isTerminal ?? false }
 
-  /// Ends and deadlines are reported, and beginnings that the records have not caused. If the records have started the
-  /// order, so are changes of the participants and of who may edit. The cart is not.
+  /// Ends, deadlines and dietary notes are reported, and beginnings that the records have not caused. If the records have
+  /// started the order, so are changes of the participants and of who may edit. The cart is not.
   public static func isReported(_ event: OrderEvent, in state: OrderRoom) -> Bool {
     guard let order = state.order, !order.isUnreported else { return false }
     return switch event {
-    case .finalized, .cancelled, .expired, .deadlineSet: true
+    case .finalized, .cancelled, .expired, .deadlineSet, .dietaryNoteSet: true
     case .created: !order.isForMembers || order.deadline != nil
     case .participantLeft, .ownershipTransferred, .locked, .unlocked: order.isForMembers
     default: false

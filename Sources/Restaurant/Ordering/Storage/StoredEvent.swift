@@ -64,9 +64,10 @@ extension OrderEvent: StorableObject {
       writer.field("id", id)
       writer.field("quantity", quantity)
     case .itemUpdated(let item): writer.field("item", item)
-    case .splitUpdated(let split, let payers):
+    case .splitUpdated(let split, let payers, let excludesOnlookers):
       writer.field("split", split)
       if !payers.isEmpty { writer.field("payers", payers) }
+      if excludesOnlookers { writer.field("excludesOnlookers", true) }
     case .readyChanged(let participant, let isReady):
       writer.field("id", participant)
       writer.field("ready", isReady)
@@ -113,7 +114,10 @@ extension OrderEvent: StorableObject {
     case "quantity_updated":
       return .quantityUpdated(id: try event.required("id"), quantity: try event.quantity("quantity"))
     case "item_updated": return .itemUpdated(try event.required("item"))
-    case "split_updated": return .splitUpdated(try event.required("split"), payers: try event.optional("payers") ?? [:])
+    case "split_updated":
+      return .splitUpdated(
+        try event.required("split"), payers: try event.optional("payers") ?? [:],
+        excludesOnlookers: try event.optional("excludesOnlookers") ?? false)
     case "ready_changed": return .readyChanged(try event.required("id"), isReady: try event.required("ready"))
     case "dietary_note_set": return .dietaryNoteSet(try event.required("id"), try event.optional("note"))
     case "order_locked": return .locked

@@ -30,6 +30,7 @@ extension CollaborativeOrder: StorableObject {
     writer.field("split", split)
     // `{"ravi":"asha"}` if Asha pays for Ravi.
     if !payers.isEmpty { writer.field("payers", payers) }
+    if excludesOnlookers { writer.field("excludesOnlookers", true) }
     writer.field("status", status.rawValue)
     writer.field("deadline", deadline)
     writer.field("limits", limits)
@@ -62,7 +63,7 @@ extension CollaborativeOrder: StorableObject {
       missesKitchen: object.optional("missesKitchen") ?? false, owner: object.required("owner"),
       participants: object.required("participants"), items: object.required("items"),
       charges: object.optional("charges") ?? Charges(), split: object.required("split"),
-      payers: object.optional("payers") ?? [:],
+      payers: object.optional("payers") ?? [:], excludesOnlookers: object.optional("excludesOnlookers") ?? false,
       status: object.required("status"), deadline: object.optional("deadline"), limits: object.required("limits"),
       idleLimitMillis: object.required("idleLimitMillis"), editing: object.required("editing"),
       createdAt: object.required("createdAt"), updatedAt: object.required("updatedAt"),
