@@ -62,6 +62,8 @@ package struct PageQuery<Entry: Sendable>: Sendable {
       """
     (self.time, self.id, self.read) = (time, id, read)
   }
+
+  fileprivate func position(of row: RecordRow) throws -> PageToken { try PageToken(time: row[time], id: row[id]) }
 }
 
 extension StoredRecord {
@@ -74,13 +76,26 @@ extension StoredRecord {
 }
 
 extension RecordTransaction {
+  /// In `BoundedReads` the page ends with the entry that spends the budget, so it has at least one.
   package func page<Entry>(
     _ query: PageQuery<Entry>, _ parameters: any ColumnValue..., size: Int, after: PageToken? = nil
   ) throws -> Page<Entry> {
     precondition(size > 0, "a page of \(size) entries")
-    // One more row shows whether there is a next page.
-    let rows = try run(query.sql, with: parameters + [after?.time ?? Int64.max, after?.id ?? "", size + 1])
-    let next = rows.count > size ? try PageToken(time: rows[size - 1][query.time], id: rows[size - 1][query.id]) : nil
-    return Page(entries: try rows.prefix(size).map(query.read), next: next)
+    var remainingBytes = (self as? BoundedReads)?.remainingBytes
+    var (entries, position) = ([Entry](), after)
+    while true {
+      // One more row shows whether there is a next page.
+      let limit = min(size + 1 - entries.count, remainingBytes == nil ? .max : BoundedReads.batchSize)
+      let rows = try run(query.sql, with: parameters + [position?.time ?? Int64.max, position?.id ?? "", limit])
+      for (index, row) in rows.enumerated() {
+        guard entries.isEmpty || entries.count < size && (remainingBytes ?? 1) > 0 else {
+          return Page(entries: entries, next: index == 0 ? position : try query.position(of: rows[index - 1]))
+        }
+        entries.append(try query.read(row))
+        remainingBytes? -= row.textBytes
+      }
+      guard rows.count == limit else { return Page(entries: entries) }
+      position = try query.position(of: rows[limit - 1])
+    }
   }
 }
