@@ -85,7 +85,7 @@ operations:
     summary: Accept an invitation to a circle
     parameters: [ifMatch, ifNoneMatch]
     responses: {200: Circle}
-    errors: [NotMember, CircleNotFound, CircleClosed]
+    errors: [NotMember, CircleNotFound, CircleRefused]
 
   DELETE /v1/tenants/{tenant}/circles/{circle}/members/{phone}:
     id: removeMemberFromCircle
@@ -128,6 +128,7 @@ schemas:
       name?: string
       role: {type: string, enum: [owner, member]}
       status: {type: string, enum: [invited, accepted]}
+      needsAcceptance?: {type: boolean, description: True if they were invited on a page. Nothing is done in their name until they accept.}
       joinedAt: Time
 
   GuestMember:
@@ -191,3 +192,5 @@ schemas:
       createdBy?: Phone
       guestName?: {type: string, description: If they are in it as a guest.}
       devices?: {type: integer, description: The number of browsers that act for them.}
+      dietaryNote?: string
+      address?: {allOf: [Contact], description: The address that they have entered for the circle.}

@@ -63,6 +63,7 @@ operations:
   GET /v1/tenants/{tenant}/customers/{phone}/circles:
     id: getCustomerCircles
     summary: A customer's circles, last joined first
+    description: Without invitations from a page that they have not accepted.
     parameters: [pageSize, pageToken]
     responses:
       200:

@@ -64,12 +64,12 @@ operations:
         name: Name
     responses:
       200: {description: The visit with its circle., body: Visit}
-    errors: [NotMember, CircleClosed]
+    errors: [NotMember, CircleRefused]
 
   DELETE /v1/restaurants/{tenant}/visits/{room}/circle:
     id: leaveGuestCircle
     summary: Leave a circle of guests
-    description: The circle ends with its last member.
+    description: The guest stays in a running order. The circle ends with its last member.
     responses: {204: Done}
     errors: [RoomUnavailable]
 
@@ -239,6 +239,7 @@ schemas:
       sessionId: string
       participantId: ParticipantId
       roomUrl: {type: string, description: 'The WebSocket URL for this guest, as in `Seat`.'}
+      memberId?: {type: Id, description: "From `POST /v1/guests`, for a member of the order's circle."}
       invitation?: Invitation
       isNew?: {type: boolean, description: Whether this request has started the order.}
 

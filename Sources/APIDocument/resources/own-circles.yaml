@@ -71,8 +71,8 @@ operations:
     parameters: [customerLinkHeader]
     body?:
       properties:
-        phone?: {type: Phone | null, description: Also invites this customer. An unknown number becomes an unverified customer.}
-        name?: {type: string | null, description: The name of such a new customer.}
+        phone?: {type: Phone | null, description: Also invites this customer. That counts for nothing until they accept. An unknown number becomes an unverified customer.}
+        name?: {type: string | null, description: What members see until then. It is also the name of a new customer.}
         memberId?: {type: string | null, description: 'Somebody who is invited, or has lost their phone. Not together with `phone`.'}
     responses:
       201:
@@ -102,6 +102,7 @@ operations:
     body:
       properties:
         code: LinkCode
+        memberName?: {type: string | null, description: The name under which the visitor wants to join.}
     responses:
       200:
         description: The invitation.
@@ -112,17 +113,23 @@ operations:
             inviterName: string
             memberCount: integer
             circleId?: {type: Id, description: Only if the visitor is a member already.}
+            ownName?: {type: string, description: Their name in the circle then.}
+            replacesName?: {type: string, description: The member for whose new phone the link is.}
+            isNameTaken?: {type: boolean, description: True if another member is called `memberName`.}
     errors: [InvitationNotFound, CircleRefused]
 
   POST /v1/restaurants/{tenant}/circle-invitations/accept:
     id: joinByCircleLink
     summary: Become a member by a link
-    description: Whoever takes a customer's place without that customer's own link is a guest, and gets none of their data.
+    description: >-
+      Whoever takes a customer's place without that customer's own link is a guest, and gets nothing of their record. A link for
+      a new phone gives the member's dietary note and shares, but no contact that they have entered.
     parameters: [customerLinkHeader]
     body:
       properties:
         code: LinkCode
         memberName?: {type: string | null, description: Required of guests.}
+        merge?: MergeConfirmation | null
     responses: {200: VisitorCircle}
     errors: [NoGuests, InvitationNotFound, CircleRefused, RoomUnavailable]
 
@@ -130,8 +137,8 @@ operations:
     id: enterCircleOrder
     summary: Join the circle's running order, or start it
     description: >-
-      A new order gets the split, the type and the address of the last ones, and the others are notified. Each member gets their
-      last dietary note.
+      A new order gets the split and the type of the last one, and the last address that its host may see. The others are
+      notified. Each member gets their dietary note.
     parameters: [customerLinkHeader]
     responses: {200: CirclePlace}
     errors: [NoGuests, CircleNotFound, CircleOrderRefused, RoomUnavailable]
@@ -152,9 +159,35 @@ operations:
   GET /v1/restaurants/{tenant}/circles/{circle}/orders/{room}:
     id: getCirclePlace
     summary: Read the member's place in an order that they have joined
+    description: An unpaid share also opens after they have left, with the browser that has ordered or the customer's link.
     parameters: [customerLinkHeader]
     responses: {200: CirclePlace}
     errors: [NotParticipant, CircleNotFound, RoomUnavailable]
+
+  GET /v1/restaurants/{tenant}/circles/{circle}/address:
+    id: getMemberAddress
+    summary: Read the member's own address, and who sees it
+    parameters: [customerLinkHeader]
+    responses: {200: MemberAddress}
+    errors: [NotMember, CircleNotFound, CircleClosed]
+
+  PUT /v1/restaurants/{tenant}/circles/{circle}/address:
+    id: shareMemberAddress
+    summary: Choose who sees the member's address
+    parameters: [customerLinkHeader]
+    body:
+      properties:
+        sharedWith: {type: array, maxItems: 200, items: string, description: Members' ids. It replaces the list.}
+    responses: {200: MemberAddress}
+    errors: [NotMember, CircleMemberNotFound, CircleClosed]
+
+  DELETE /v1/restaurants/{tenant}/circles/{circle}/address:
+    id: deleteMemberAddress
+    summary: Stop offering the member's address
+    description: Orders that were placed keep it.
+    parameters: [customerLinkHeader]
+    responses: {204: Done}
+    errors: [NotMember, CircleNotFound, CircleClosed]
 
   PATCH /v1/restaurants/{tenant}/device:
     id: renameVisitor
@@ -195,6 +228,7 @@ operations:
     id: createDeviceCode
     summary: Create a code for a second device
     description: It works once, for ten minutes, and replaces this browser's earlier one.
+    parameters: [customerLinkHeader]
     body:
       properties:
         data: {type: string, maxLength: 32768, description: 'For the other device, at most 32 KiB. It is stored encrypted.'}
@@ -212,16 +246,19 @@ operations:
   POST /v1/restaurants/{tenant}/device-codes/redeem:
     id: redeemDeviceCode
     summary: Let this browser act in the circles of the one that made the code
+    parameters: [customerLinkHeader]
     body:
       properties:
         code: {type: LinkCode, description: 'Case, blanks and hyphens do not count.'}
+        merge?: MergeConfirmation | null
     responses:
       200:
         description: What the first device has packed.
         body:
           properties:
             data: string
-    errors: [CodeNotFound, LimitExceeded]
+            circleCount: {type: integer, description: The open circles in which this browser now acts like the first.}
+    errors: [CodeNotFound, CircleRefused, RoomUnavailable]
 
   POST /v1/restaurants/{tenant}/customer-links:
     id: requestCustomerLink
@@ -244,6 +281,7 @@ parameters:
 responses:
   VisitorCircle: {description: The circle., body: VisitorCircle}
   CirclePlace: {description: The member's place., body: CirclePlace}
+  MemberAddress: {description: The address., body: MemberAddress}
 
 errors:
   CircleMemberNotFound:
@@ -253,8 +291,8 @@ errors:
   CodeNotFound: {status: 404, codes: [code_not_found, not_found], description: 'The code is wrong, used or expired.'}
   CircleRefused:
     status: 409
-    codes: [circle_closed, already_member, invitation_ended, limit_exceeded, too_many_circles, too_many_invitations]
-    description: The circle is closed, the number is a member's, the link has expired, or a limit is reached.
+    codes: [circle_closed, already_member, merge_required, invitation_ended, limit_exceeded, too_many_circles, too_many_invitations]
+    description: The circle is closed, the number or the browser is a member's, the link has expired, or a limit is reached.
   CircleOrderRefused:
     status: 409
     codes: [circle_closed, too_many_orders, order_locked, order_finalized, order_cancelled, order_expired, limit_exceeded]
@@ -266,6 +304,19 @@ errors:
 
 schemas:
   LinkCode: {type: string, minLength: 1, maxLength: 200, pattern: '^[!-~][ -~]*$'}
+
+  MergeConfirmation:
+    type: boolean
+    description: >-
+      A browser that is another member of the circle is merged into the code's member. That needs `true`, unless it is the only
+      browser of a guest with the same name who has joined later and is not the owner. Two customers are never merged.
+
+  MemberAddress:
+    description: The address of the last delivery that the member has entered in this circle, if any.
+    properties:
+      deliveryAddress?: Address
+      note?: {type: string, description: For the rider.}
+      sharedWith: {type: array, items: string, description: The ids of the members to whom it is offered.}
 
   VisitorCircle:
     description: A circle as one of its members sees it. Somebody who is only invited sees no orders.
@@ -280,7 +331,7 @@ schemas:
         items:
           properties:
             id: Id
-            name?: string
+            name?: {type: string, description: Of an invited number only the name that was typed on a page.}
             phone?: {type: string, description: The last two digits of somebody who is invited by number.}
             role: {type: string, enum: [owner, member]}
             status: {type: string, enum: [invited, accepted]}
@@ -295,7 +346,9 @@ schemas:
       orders:
         type: array
         items: CircleOrder
-        description: The last order, and those of the last five that are less than a day old or not paid by the visitor.
+        description: >-
+          The last order, those of the last five that are less than a day old, and the last 20 that the visitor has not paid. Beyond
+          2 MiB for all circles, orders are left out.
 
   CircleOrder:
     description: Without dietary notes.
@@ -314,4 +367,5 @@ schemas:
       participantId: ParticipantId
       roomUrl: {type: string, description: 'The WebSocket URL for this member, as in `Seat`.'}
       circleName: Name
+      memberId?: {type: Id, description: Missing after they have left.}
       isNew?: {type: boolean, description: Whether this request has started the order.}

@@ -98,6 +98,7 @@ operations:
   POST /v1/me/circles/{circle}/members:
     id: inviteToMyCircle
     summary: Invite somebody to a circle
+    description: The invitation counts for nothing until they accept it.
     body:
       properties:
         phone: Phone
@@ -109,11 +110,12 @@ operations:
     id: acceptMyInvitation
     summary: Accept an invitation to a circle
     responses: {200: OwnCircle}
-    errors: [NotMember, CircleNotFound, CircleClosed]
+    errors: [NotMember, CircleNotFound, CircleRefused]
 
   POST /v1/me/circles/{circle}/order:
     id: enterOrderOfMyCircle
     summary: Join the circle's order, or start it
+    description: It also accepts an invitation from a page.
     responses: {200: GuestEntry}
     errors: [NotMember, CircleNotFound, CircleClosed]
 

@@ -174,6 +174,8 @@ export type Member = {
   "name"?: string;
   "role": "owner" | "member";
   "status": "invited" | "accepted";
+  /** True if they were invited on a page. Nothing is done in their name until they accept. */
+  "needsAcceptance"?: boolean;
   "joinedAt": Time;
 };
 
@@ -239,6 +241,9 @@ export type Membership = {
   "guestName"?: string;
   /** The number of browsers that act for them. */
   "devices"?: number;
+  "dietaryNote"?: string;
+  /** The address that they have entered for the circle. */
+  "address"?: Contact;
 };
 
 /** The cluster as this process sees it. A server alone is its only member. */
@@ -613,6 +618,8 @@ export type OrderState = {
   "table"?: string;
   /** Allergies and diets, by participant. */
   "dietaryNotes"?: Record<string, string>;
+  /** True while the split is that of the circle's last order. Who has only looked in pays nothing. */
+  "excludesOnlookers"?: boolean;
   /** Who pays for whom. */
   "payers"?: {
     "participantId": ParticipantId;
@@ -988,6 +995,8 @@ export type GuestEntry = {
   "participantId": ParticipantId;
   /** The WebSocket URL for this guest, as in `Seat`. */
   "roomUrl": string;
+  /** From `POST /v1/guests`, for a member of the order's circle. */
+  "memberId"?: Id;
   "invitation"?: Invitation;
   /** Whether this request has started the order. */
   "isNew"?: boolean;
@@ -1714,6 +1723,18 @@ export type Figures = {
 
 export type LinkCode = string;
 
+/** A browser that is another member of the circle is merged into the code's member. That needs `true`, unless it is the only browser of a guest with the same name who has joined later and is not the owner. Two customers are never merged. */
+export type MergeConfirmation = boolean;
+
+/** The address of the last delivery that the member has entered in this circle, if any. */
+export type MemberAddress = {
+  "deliveryAddress"?: Address;
+  /** For the rider. */
+  "note"?: string;
+  /** The ids of the members to whom it is offered. */
+  "sharedWith": string[];
+};
+
 /** A circle as one of its members sees it. Somebody who is only invited sees no orders. */
 export type VisitorCircle = {
   "id": Id;
@@ -1724,6 +1745,7 @@ export type VisitorCircle = {
   "originSessionId"?: string;
   "members": ({
     "id": Id;
+    /** Of an invited number only the name that was typed on a page. */
     "name"?: string;
     /** The last two digits of somebody who is invited by number. */
     "phone"?: string;
@@ -1738,7 +1760,7 @@ export type VisitorCircle = {
     "names": string[];
     "deadline"?: Time;
   };
-  /** The last order, and those of the last five that are less than a day old or not paid by the visitor. */
+  /** The last order, those of the last five that are less than a day old, and the last 20 that the visitor has not paid. Beyond 2 MiB for all circles, orders are left out. */
   "orders": CircleOrder[];
 };
 
@@ -1762,6 +1784,8 @@ export type CirclePlace = {
   /** The WebSocket URL for this member, as in `Seat`. */
   "roomUrl": string;
   "circleName": Name;
+  /** Missing after they have left. */
+  "memberId"?: Id;
   /** Whether this request has started the order. */
   "isNew"?: boolean;
 };
@@ -2584,6 +2608,15 @@ export type Fulfilment = {
   "isComplete": boolean;
   /** Only for the participant who has entered it. */
   "contact"?: Contact;
+  /** Who else is offered the address in later orders, by name. Only for a member who hosts an order of their circle. */
+  "addressSharing"?: {
+    /** Who would see a new address. */
+    "members": string[];
+    /** Who sees the present one, if it is the host's own. */
+    "sharedWith"?: string[];
+    /** Whose it is, if it is another member's. */
+    "authorName"?: string;
+  };
 };
 
 export type FulfilmentRequest = {
@@ -4387,9 +4420,9 @@ export type RestaurantRoutes = {
         "circle": Id;
       };
       body?: {
-        /** Also invites this customer. An unknown number becomes an unverified customer. */
+        /** Also invites this customer. That counts for nothing until they accept. An unknown number becomes an unverified customer. */
         "phone"?: Phone;
-        /** The name of such a new customer. */
+        /** What members see until then. It is also the name of a new customer. */
         "name"?: string;
         /** Somebody who is invited, or has lost their phone. Not together with `phone`. */
         "memberId"?: string;
@@ -4421,6 +4454,8 @@ export type RestaurantRoutes = {
     request: {
       body: {
         "code": LinkCode;
+        /** The name under which the visitor wants to join. */
+        "memberName"?: string;
       };
     };
     response: {
@@ -4430,6 +4465,12 @@ export type RestaurantRoutes = {
       "memberCount": number;
       /** Only if the visitor is a member already. */
       "circleId"?: Id;
+      /** Their name in the circle then. */
+      "ownName"?: string;
+      /** The member for whose new phone the link is. */
+      "replacesName"?: string;
+      /** True if another member is called `memberName`. */
+      "isNameTaken"?: boolean;
     };
   };
   /** Become a member by a link */
@@ -4439,6 +4480,7 @@ export type RestaurantRoutes = {
         "code": LinkCode;
         /** Required of guests. */
         "memberName"?: string;
+        "merge"?: MergeConfirmation;
       };
     };
     response: VisitorCircle;
@@ -4478,6 +4520,37 @@ export type RestaurantRoutes = {
       };
     };
     response: CirclePlace;
+  };
+  /** Read the member's own address, and who sees it */
+  "GET /circles/{circle}/address": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: MemberAddress;
+  };
+  /** Choose who sees the member's address */
+  "PUT /circles/{circle}/address": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+      body: {
+        /** Members' ids. It replaces the list. */
+        "sharedWith": string[];
+      };
+    };
+    response: MemberAddress;
+  };
+  /** Stop offering the member's address */
+  "DELETE /circles/{circle}/address": {
+    request: {
+      path: {
+        "circle": Id;
+      };
+    };
+    response: undefined;
   };
   /** Change a guest's name in all their circles */
   "PATCH /device": {
@@ -4536,10 +4609,13 @@ export type RestaurantRoutes = {
       body: {
         /** Case, blanks and hyphens do not count. */
         "code": LinkCode;
+        "merge"?: MergeConfirmation;
       };
     };
     response: {
       "data": string;
+      /** The open circles in which this browser now acts like the first. */
+      "circleCount": number;
     };
   };
   /** Have a customer's link sent to their number */

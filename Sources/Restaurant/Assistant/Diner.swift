@@ -101,7 +101,8 @@ extension ToolCall {
     else { return view }
     if let present, present != GuestSeat.noName {
       let said = [
-        state.customer?.name, try await directory.fulfilment.contact(of: order, shownTo: seat.participant)?.name,
+        state.customer?.name,
+        try await directory.fulfilment.contact(in: seat.room, order, shownTo: seat.participant)?.name,
       ]
       guard said.contains(present), present != services.guest?.name else { return view }
     }

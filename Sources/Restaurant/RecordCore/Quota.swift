@@ -105,6 +105,14 @@ package struct Quota: Sendable {
     daily(tenant, 20, "notices", phone, .limitExceeded, "notices from others")
   }
 
+  /// Messages about invitations from a page. Strangers cause them, so they get only a part of a number's `notices`.
+  package static func pendingInvitations(_ tenant: TenantID, to phone: PhoneNumber, circle: String) -> [Quota] {
+    [
+      daily(tenant, 1, "invitation to \(circle)", phone, .limitExceeded, "invitation to a circle"),
+      daily(tenant, 5, "pending invitations", phone, .limitExceeded, "invitations from pages"),
+    ]
+  }
+
   /// The operator pays for each. One address gets a quarter of what all guests have, so it cannot silence the others.
   package static func recordings(_ tenant: TenantID, by speaker: Speaker, perDay most: Int) -> [Quota] {
     func daily(_ key: String, _ most: Int, _ who: String) -> Quota {

@@ -12,6 +12,7 @@ package struct RecordRejection: Error, Equatable, Sendable {
     case memberNotFound = "member_not_found"
     /// The number is that of a member who has accepted.
     case alreadyMember = "already_member"
+    case mergeRequired = "merge_required"
     /// A code for a second device works once, and not for long.
     case codeNotFound = "code_not_found"
     /// The tenant has no webhook for messages.

@@ -89,9 +89,9 @@ struct QuotaTests {
       let (node, circle, asha) = (scene.node, try await scene.circle().id, NoticeScene.asha)
       let started = try await untilRefused { _ in
         scene.clock.advance(by: .seconds(1))
-        let order = try await node.orders.start("t", circle: circle, by: asha, isLimited: true).order
+        let order = try await node.orders.start("t", circle: circle, by: asha, via: .ownLink).order
         // Joining is not counted.
-        _ = try await node.orders.start("t", circle: circle, by: asha, isLimited: true)
+        _ = try await node.orders.start("t", circle: circle, by: asha, via: .ownLink)
         _ = try await node.orders.perform("t", order.id, .cancel, by: asha, operation: "cancel")
       }
       #expect(started == (50, .tooManyOrders))

@@ -122,6 +122,7 @@ schemas:
             shares?: {type: integer, minimum: 0, maximum: 1000000}
       table?: {type: string, description: Only in the list of a tenant's running orders.}
       dietaryNotes?: {type: object, additionalProperties: string, description: 'Allergies and diets, by participant.'}
+      excludesOnlookers?: {type: boolean, description: "True while the split is that of the circle's last order. Who has only looked in pays nothing."}
       payers?:
         type: array
         description: Who pays for whom.

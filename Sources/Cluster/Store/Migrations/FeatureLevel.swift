@@ -14,9 +14,11 @@ public enum FeatureLevel: Int, Sendable {
   case sharedEventBodies = 4
   /// Programs accept the migrations of the next release, and respect a hold.
   case rollback = 5
+  /// Remembered splits leave out onlookers, and contacts can be hidden from the participant who has entered them.
+  case memberProfiles = 6
 
   /// This program's, and that of a new store.
-  public static let current = rollback
+  public static let current = memberProfiles
 }
 
 extension RecordTransaction {

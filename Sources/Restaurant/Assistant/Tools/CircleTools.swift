@@ -89,7 +89,7 @@ extension Tool {
   ) { call in
     let phone = try await call.customer()
     let circle = try await call.circle(of: phone)
-    let members = circle.members.map(\.name)
+    let members = circle.activeMembers.map(\.name)
     return ToolOutcome(
       .done("ok", "In \(circle.name) there \(members.count == 1 ? "is" : "are") \(enumeration(members)).") { writer in
         writer.field("circleId", circle.id)
@@ -107,14 +107,14 @@ extension JSONWriter {
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
-    field("memberCount", circle.members.count)
+    field("memberCount", circle.activeMembers.count)
     field("role", circle[phone]?.role.rawValue)
     field("membership", circle[phone]?.status.rawValue)
   }
 
   /// Of others' numbers only the last two digits are shown, as in rooms.
   fileprivate mutating func memberNames(of circle: Circle) {
-    objects("members", circle.members) { writer, member in
+    objects("members", circle.activeMembers) { writer, member in
       writer.field("name", member.name)
       writer.field("phone", member.phone.map { "********" + $0.ending })
       writer.field("role", member.role.rawValue)

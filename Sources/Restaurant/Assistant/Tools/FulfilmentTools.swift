@@ -141,7 +141,7 @@ extension ToolCall {
     guard order.owner == seat.participant, seat.room.table == nil, !order.status.isTerminal,
       let type = order.isForMembers ? order.fulfilment?.type : order.type(among: try await settings())
     else { return }
-    let known = try await directory.fulfilment.contact(of: order, shownTo: seat.participant)
+    let known = try await directory.fulfilment.contact(in: seat.room, order, shownTo: seat.participant)
     try await fulfil(view, by: seat.participant, as: type, at: order.fulfilment?.wantedAt, known: known, said: said)
   }
 }

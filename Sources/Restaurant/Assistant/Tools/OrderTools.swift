@@ -22,7 +22,7 @@ extension Tool {
   ) { call in
     let phone = try await call.customer()
     let circle = try await call.circle(of: phone)
-    let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone, isLimited: true)
+    let seat = try await call.orders.start(call.tenant, circle: circle.id, by: phone, via: .agent)
     let url = try await call.services.roomURL(seat.order, seat.participant.id)
     return ToolOutcome(
       .done("open", "The order of \(circle.name) is open. What would you like to add?") { $0.seat(seat, url) },
@@ -49,7 +49,7 @@ extension Tool {
       }
       order = only
     }
-    let seat = try await call.orders.join(call.tenant, order, by: phone, from: .person)
+    let seat = try await call.orders.join(call.tenant, order, by: phone, via: .agent)
     let url = try await call.services.roomURL(seat.order, seat.participant.id)
     return ToolOutcome(
       .done("joined", "You take part in the order. What would you like to add?") { $0.seat(seat, url) },

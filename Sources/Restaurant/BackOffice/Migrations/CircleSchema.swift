@@ -64,4 +64,19 @@ enum CircleSchema {
       CREATE INDEX device_codes_by_browser ON device_codes (browser);
       CREATE INDEX device_codes_by_expiry ON device_codes (expires_at);
       """)
+
+  /// A `profile` is in its member's row, so that 0.5.0 deletes it with the member, too. It and `audience` are JSON.
+  static let profiles = RecordMigration(
+    number: 37, level: .memberProfiles,
+    sql: """
+      ALTER TABLE circles ADD COLUMN profiles_until int8;
+      ALTER TABLE circle_members ADD COLUMN needs_acceptance int8;
+      ALTER TABLE circle_members ADD COLUMN invited_as text;
+      ALTER TABLE circle_members ADD COLUMN profile text;
+      ALTER TABLE circle_guests ADD COLUMN profile text;
+      ALTER TABLE order_contacts ADD COLUMN audience text;
+      ALTER TABLE order_contacts ADD COLUMN address_source text;
+      ALTER TABLE order_contacts ADD COLUMN is_hidden int8;
+      CREATE INDEX order_contacts_by_source ON order_contacts (address_source) WHERE address_source IS NOT NULL;
+      """)
 }

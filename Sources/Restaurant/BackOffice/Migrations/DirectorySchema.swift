@@ -344,5 +344,6 @@ package enum DirectorySchema {
     UpgradeWatch.migration,
     CircleSchema.migration,
     RecordMigration(number: 36, level: .rollback, sql: "ALTER TABLE orders ADD COLUMN round_number int8;"),
+    CircleSchema.profiles,
   ]
 }

@@ -10,9 +10,16 @@ package import Tenants
 
 /// Everything that the records contain about a customer.
 package struct CustomerExport: Sendable {
+  package struct Membership: Sendable {
+    package let circle: Circle
+    package let member: Circle.Member
+    package let dietaryNote: String?
+    package let address: Contact?
+  }
+
   package let customer: Customer
   /// Last joined first, and then those in which they are a guest.
-  package let circles: [(circle: Circle, member: Circle.Member)]
+  package let circles: [Membership]
   /// Newest first.
   package let orders: [PlacedOrder]
   /// Those that were entered with their number, oldest first.
@@ -52,12 +59,25 @@ extension PersonalDataService {
   /// - Throws: `customer_not_found`.
   package func exportCustomer(_ tenant: TenantID, _ phone: PhoneNumber) async throws -> CustomerExport {
     let now = directory.now()
+    try await directory.write(tenant) { try $0.allCircles(tenant, of: phone).forEach($0.importProfiles) }
     return try await directory.store.readRecords { records in
       let customer = try records.requireCustomer(tenant, phone)
-      let circles = try records.memberships(tenant, of: phone)
+      let circles = try records.memberships(tenant, of: phone).map { circle, member in
+        // A guest may be somebody else, who has opened the customer's link.
+        let profile = member.phone == nil ? nil : try records.exportProfile(of: member, in: circle)
+        return CustomerExport.Membership(
+          circle: circle, member: member, dietaryNote: profile?.dietaryNote, address: profile?.address)
+      }
+      var (orders, contacts) = try (records.allOrders(tenant, of: phone), records.contacts(tenant, with: phone))
+      // Those addresses are other members'.
+      var carts: Set<String?> = []
+      for (index, entered) in contacts.enumerated() where entered.addressSource != nil {
+        contacts[index].contact = Contact(name: entered.contact.name, phone: entered.contact.phone)
+        carts.insert(entered.order)
+      }
+      orders = orders.map { carts.contains($0.collaborativeOrder) ? $0.withoutContact : $0 }
       return CustomerExport(
-        customer: customer, circles: circles, orders: try records.allOrders(tenant, of: phone),
-        contacts: try records.contacts(tenant, with: phone).map(\.contact), exportedAt: now)
+        customer: customer, circles: circles, orders: orders, contacts: contacts.map(\.contact), exportedAt: now)
     }
   }
 
@@ -121,19 +141,24 @@ extension RecordTransaction {
     _ customer: Customer, _ findings: Findings, with redaction: Redaction, at now: Timestamp
   ) throws {
     let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
-    try eraseContacts(of: customer)
+    try eraseFromCalls(try eraseContacts(of: customer, as: pseudonym), tenant, as: pseudonym)
+    var guestSeats: [Circle.Seat] = []
     for (circle, member) in try memberships(tenant, of: phone) {
       guard member.phone != nil else {
         // The guest may be somebody else, who has typed the number or opened the link.
         try changeCircle(tenant, circle.id) { $0.change(member, at: now) { $0.name = Redaction.guest } }
+        if circle[phone] == nil, try eraseProfile(ofGuest: member, in: circle) {
+          guestSeats += try seats(of: member, in: circle) + [member.origin].compactMap(\.self)
+        }
         continue
       }
+      guestSeats += try seats(of: member, in: circle)
       try changeCircle(tenant, circle.id) { $0.erase(member, as: pseudonym, at: now) }
       for browser in member.browsers { try forgetVisitor(browser: browser) }
     }
     var redaction = redaction
     let mentions = findings.traces.flatMap(\.found.collaborativeOrders)
-    var changed = try eraseParticipant(phone, mentions: mentions, with: &redaction, at: now)
+    var changed = try eraseParticipant(phone, mentions: mentions, guestSeats: guestSeats, with: &redaction, at: now)
     for var order in try allOrders(tenant, of: phone) {
       order.erase(customer: customer.phone, named: customer.name, as: pseudonym, at: now)
       try update(order)
@@ -172,7 +197,7 @@ extension RecordTransaction {
   fileprivate func memberships(_ tenant: TenantID, of phone: PhoneNumber) throws -> [(
     circle: Circle, member: Circle.Member
   )] {
-    try allCircles(tenant, of: phone).map { ($0, try $0.requireMember(phone)) }
+    try allCircles(tenant, of: phone).map { ($0, try $0.requireMember(phone, mayBePending: true)) }
       + guestsInCircles(tenant, knownAs: phone).compactMap { id, member in
         try circle(tenant, id).flatMap { circle in circle[id: member].flatMap { $0.phone == nil ? (circle, $0) : nil } }
       }

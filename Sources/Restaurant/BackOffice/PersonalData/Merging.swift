@@ -30,6 +30,8 @@ extension PersonalDataService {
       let customer = other?.adding(before, at: now) ?? before.with(new, at: now)
       if other == nil { try records.insert(customer) } else { try records.update(customer) }
       for before in try records.allCircles(tenant, of: old) {
+        let both = before.members.filter { $0.phone == old || $0.phone == new }
+        if both.count == 2 { try records.merge(both[1], into: both[0], of: before) }
         var circle = before
         circle.changeNumber(from: old, to: new, at: now)
         try records.update(circle, from: before)
@@ -157,6 +159,7 @@ extension Circle {
     (kept.phone, kept.browsers) = (new, self[new]?.browsers ?? [])
     kept.role = both.contains { $0.role == .owner } ? .owner : .member
     kept.status = both.contains { $0.status == .accepted } ? .accepted : .invited
+    kept.needsAcceptance = both.allSatisfy(\.needsAcceptance)
     members[place] = kept
     members.removeAll { $0.id != kept.id && both.contains($0) }
     if createdBy == .customer(old) { createdBy = .customer(new) }

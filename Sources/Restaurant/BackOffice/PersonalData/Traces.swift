@@ -125,6 +125,16 @@ extension RecordTransaction {
     }
   }
 
+  /// Erases addresses from what agents have told the other members who have used them.
+  func eraseFromCalls(_ contacts: [Contact], _ tenant: TenantID, as pseudonym: Pseudonym) throws {
+    let streets = Set(contacts.compactMap(\.address?.street))
+    let texts = streets.union(
+      contacts.flatMap { [$0.note, $0.address?.apartment, $0.address?.landmark] }.compactMap(\.self))
+    try redact(
+      try calls(tenant, naming: streets, in: .always),
+      with: Redaction(tenant: tenant, numbers: [], pseudonym: pseudonym, names: texts))
+  }
+
   func delete(_ calls: [Traces.StoredCall]) throws {
     for call in calls {
       try run("DELETE FROM assistant_calls WHERE session = $1 AND call = $2", call.session, call.call)

@@ -7,7 +7,7 @@ package struct Circle: Versioned, Equatable, Sendable {
   package enum Kind: String, Sendable, CaseIterable { case family, friends }
   package enum Status: String, Sendable { case active, closed }
   package enum Role: String, Sendable { case owner, member }
-  /// Invited customers may order, too, through the tenant's programs.
+  /// Customers whom the tenant or its agents have invited may order, too, through the tenant's programs.
   package enum Membership: String, Sendable { case invited, accepted }
 
   /// Somebody's part in an order. Only their browser's secret gives this id.
@@ -33,6 +33,13 @@ package struct Circle: Versioned, Equatable, Sendable {
     package var browsers: Set<String> = []
     /// The order from which the circle was made, if that has brought this guest in.
     package var origin: Seat?
+    /// Whether somebody has typed their number on a page, and they have not accepted.
+    package var needsAcceptance = false
+    /// The name that was typed with the number.
+    var invitedAs: String?
+
+    /// Anybody can invite anybody on a page, so that counts for nothing until it is accepted.
+    package var isPending: Bool { status == .invited && (phone == nil || needsAcceptance) }
 
     package init(
       phone: PhoneNumber? = nil, name: String, status: Membership = .accepted, browsers: Set<String> = [],
@@ -73,6 +80,8 @@ package struct Circle: Versioned, Equatable, Sendable {
   package var updatedAt: Timestamp
   /// Counts changes, from 1.
   package var version: Int64
+  /// Whether a member's `needsAcceptance` is not stored, because 0.5.0 has invited them.
+  var hasInferredInvitations = false
 
   /// A new circle with its owner.
   package static func make(
@@ -86,7 +95,12 @@ package struct Circle: Versioned, Equatable, Sendable {
       members: [owner], createdAt: now, updatedAt: now, version: 1)
   }
 
-  package subscript(_ phone: PhoneNumber) -> Member? { members.first { $0.phone == phone } }
+  /// Without pending invitations.
+  package var activeMembers: [Member] { members.filter { !$0.isPending } }
+
+  package subscript(_ phone: PhoneNumber) -> Member? { members.first { $0.phone == phone && !$0.isPending } }
+
+  package subscript(orPending phone: PhoneNumber) -> Member? { members.first { $0.phone == phone } }
 
   package subscript(id id: String) -> Member? { members.first { $0.id == id } }
 
@@ -121,6 +135,10 @@ package struct Circle: Versioned, Equatable, Sendable {
     if members[place] != before { touch(at: now) }
   }
 
+  mutating func accept(_ member: Member, at now: Timestamp) {
+    change(member, at: now) { ($0.status, $0.needsAcceptance, $0.invitedAs) = (.accepted, false, nil) }
+  }
+
   package mutating func rename(to name: String, at now: Timestamp) throws(RecordRejection) {
     try TextRule.name.require(name, "name")
     guard name != self.name else { return }
@@ -146,10 +164,10 @@ package struct Circle: Versioned, Equatable, Sendable {
   }
 
   /// If the owner leaves, the longest member becomes the owner, accepted ones first. Without members the circle is
-  /// closed. Guests who were only invited do not count: they may be strangers who sat at the same table.
+  /// closed. Pending invitations do not count.
   package mutating func leave(_ member: Member, at now: Timestamp) {
     members.removeAll { $0.id == member.id }
-    let heir = members.firstIndex { $0.status == .accepted } ?? members.firstIndex { $0.phone != nil }
+    let heir = members.firstIndex { $0.status == .accepted } ?? members.firstIndex { !$0.isPending }
     if let heir {
       if owner == nil { members[heir].role = .owner }
     } else {
@@ -181,8 +199,8 @@ package struct Circle: Versioned, Equatable, Sendable {
   package static let closedName = "closed"
 
   @discardableResult
-  package func requireMember(_ phone: PhoneNumber) throws(RecordRejection) -> Member {
-    guard let member = self[phone] else { throw .notMember }
+  package func requireMember(_ phone: PhoneNumber, mayBePending: Bool = false) throws(RecordRejection) -> Member {
+    guard let member = mayBePending ? self[orPending: phone] : self[phone] else { throw .notMember }
     return member
   }
 

@@ -39,20 +39,6 @@ extension CircleInvitation {
   }
 }
 
-/// What a link says before it is used.
-package struct InvitationPreview: Sendable {
-  package let circle: Circle
-  let inviter: Circle.Member
-  /// Whose place it gives.
-  let member: Circle.Member?
-
-  /// The member whose browsers or number no longer count once the visitor has used the link.
-  package func memberReplaced(by visitor: Visitor) -> Circle.Member? {
-    guard let own = circle[visitor] else { return member }
-    return own.status == .accepted && own.id == member?.id ? own : nil
-  }
-}
-
 extension CircleService {
   /// Makes a link. That for anybody stays the same for some days; one for a person replaces their earlier one.
   ///
@@ -83,14 +69,14 @@ extension CircleService {
           inviter.id, now.advanced(by: CircleInvitation.minLifetime))
         if let invitation = known.first { return (invitation, false) }
       case .phone(let phone, let name):
-        member = circle[phone]
+        member = circle[orPending: phone]
         guard member?.status != .accepted else {
           throw RecordRejection(.alreadyMember, "this number is that of a member")
         }
         if member == nil {
-          try records.requireBelowMaxCircles(tenant, for: phone)
-          isSent = try records.wouldSendMessage(to: phone, of: tenant, at: now)
-          member = try records.invite(phone, called: name, to: &circle, at: now)
+          try records.requireBelowMaxCircles(tenant, for: phone, pending: true)
+          isSent = try records.invite(phone, called: name, to: &circle, needsAcceptance: true, at: now)
+          member = circle[orPending: phone]
         }
       case .member(let id):
         member = try circle.requireMember(id: id)
@@ -116,8 +102,8 @@ extension CircleService {
     return try await directory.writeNow(tenant) { records, now in
       var isSent = false
       let circle = try records.changeCircle(tenant, id) { circle in
-        isSent = try circle[phone] == nil && records.wouldSendMessage(to: phone, of: tenant, at: now)
-        try invite(phone, called: name, to: &circle, by: inviter, isLimited: true, in: records, at: now)
+        isSent = try invite(
+          phone, called: name, to: &circle, by: inviter, isLimited: true, needsAcceptance: false, in: records, at: now)
       }
       guard let member = circle[phone], member.status == .invited else { return (circle, nil, isSent) }
       // A retry must not end the link that the first call has returned.
@@ -150,49 +136,16 @@ extension CircleService {
     return try await directory.store.readRecords { try $0.preview(code, of: visitor.tenant, at: now) }
   }
 
-  /// Makes the visitor a member by a link. Nothing changes if they are one, unless the link is for their own place.
-  ///
-  /// Whoever takes a customer's place without that customer's own link is a guest from then on.
-  ///
-  /// - Parameter name: what a guest is called.
-  /// - Returns: also the member whose browsers or number no longer count, as they were.
-  /// - Throws: `invitation_not_found`, `invitation_ended`, `invalid_field`, `too_many_circles`, `limit_exceeded`.
-  package func join(
-    by code: String, as visitor: Visitor, called name: String?, in records: TenantTurn, at now: Timestamp
-  ) throws -> (circle: Circle, replaced: Circle.Member?) {
-    let link = try records.preview(code, of: visitor.tenant, at: now)
-    var circle = link.circle
-    let replaced = link.memberReplaced(by: visitor)
-    if let own = circle[visitor] {
-      if own.status == .accepted {
-        guard replaced != nil else { return (circle, nil) }
-        circle.change(own, at: now) { ($0.browsers, $0.origin) = ([], nil) }
-      }
-      try records.accept(circle.requireMember(id: own.id), by: visitor, in: &circle, at: now)
-    } else {
-      let newcomer = try visitor.member(called: name)
-      try records.requireBelowMaxCircles(for: visitor)
-      try directory.use(.circleJoin, by: visitor, in: records, at: now)
-      if let member = link.member {
-        circle.change(member, at: now) {
-          ($0.phone, $0.name, $0.browsers, $0.origin) = (newcomer.phone, newcomer.name, newcomer.browsers, nil)
-        }
-        try records.accept(member, in: &circle, at: now)
-      } else {
-        try circle.add(newcomer, at: now)
-      }
-    }
-    try records.update(circle, from: link.circle)
-    return (circle, replaced)
-  }
-
   /// Accepts an invitation by number or from an order.
   ///
   /// - Throws: `circle_not_found`, `not_member`, `circle_closed`.
   package func acceptInvitation(to id: String, by visitor: Visitor) async throws -> Circle {
     try await change(visitor.tenant, id) { circle, now, records in
       let member = try circle.requireMember(visitor, mayBeInvited: true)
-      if member.status == .invited { try records.accept(member, by: visitor, in: &circle, at: now) }
+      guard member.status == .invited else { return }
+      try accept(member, in: &circle, records, at: now)
+      // So the circle outlasts a customer's link.
+      try circle.add(browser: visitor.browser, to: member, at: now)
     }
   }
 }
@@ -208,6 +161,7 @@ extension Circle {
 extension RecordTransaction {
   /// - Parameter member: nil for all links.
   package func withdrawInvitations(to circle: Circle, for member: Circle.Member? = nil) throws {
+    try persistInferredInvitations(of: circle)
     if let member {
       try run("DELETE FROM circle_invitations WHERE circle = $1 AND member = $2", circle.id, member.id)
     } else {
@@ -219,14 +173,6 @@ extension RecordTransaction {
     try persistMemberIDs(of: circle)
     if let member = invitation.member.flatMap({ circle[id: $0] }) { try withdrawInvitations(to: circle, for: member) }
     try insert(invitation)
-  }
-
-  fileprivate func accept(_ member: Circle.Member, by visitor: Visitor, in circle: inout Circle, at now: Timestamp)
-    throws
-  {
-    try accept(member, in: &circle, at: now)
-    // So the circle outlasts a customer's link.
-    try circle.add(browser: visitor.browser, to: member, at: now)
   }
 
   package func preview(_ code: String, of tenant: TenantID, at now: Timestamp) throws -> InvitationPreview {

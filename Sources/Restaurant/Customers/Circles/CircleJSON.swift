@@ -61,15 +61,17 @@ package struct CircleInvitationRequest: RecordRequest {
   }
 }
 
-/// `{code, memberName?}`: that of an invitation or of a device.
+/// `{code, memberName?, merge?}`: that of an invitation or of a device.
 package struct CodeRequest: RecordRequest {
   package let code: String
   package let memberName: String?
+  package let merge: Bool
 
   package init(from body: inout InputObject) throws(WireError) {
     code = try body.required("code")
     guard code.isName(maxBytes: 200) else { throw WireError(.invalidMessage, "code must have 1 to 200 bytes of text") }
     memberName = try body.optional("memberName", emptyIsAbsent: true)
+    merge = try body.optional("merge") ?? false
   }
 }
 
@@ -101,6 +103,7 @@ extension JSONWriter {
     field("name", member.name)
     field("role", member.role.rawValue)
     field("status", member.status.rawValue)
+    if member.needsAcceptance { field("needsAcceptance", true) }
     field("joinedAt", member.joinedAt.millis)
   }
 
@@ -127,13 +130,14 @@ extension JSONWriter {
     field("type", circle.kind.rawValue)
     field("status", circle.status.rawValue)
     objects("members", circle.members) { $0.member($1, isReader: $1.phone == phone) }
-    array("activeOrders", circle.activeOrders) { writer, order in writer.string(order) }
+    array("activeOrders", circle[phone] == nil ? [] : circle.activeOrders) { writer, order in writer.string(order) }
   }
 
-  /// Of customers who have not accepted, only the last digits of the number are shown.
+  /// Of customers who have not accepted, only the last digits of the number are shown, and the name that was typed.
   package mutating func member(_ member: Circle.Member, isReader: Bool) {
     if let phone = member.phone, member.status == .invited, !isReader {
       field("phone", "********" + phone.ending)
+      field("name", member.invitedAs)
     } else {
       field("name", member.name)
     }
@@ -143,14 +147,20 @@ extension JSONWriter {
   }
 
   /// Who invites to what. Whoever has the link sees no other member.
-  package mutating func invitation(_ link: InvitationPreview, seenBy visitor: Visitor) {
+  ///
+  /// - Parameter name: under which they want to join.
+  package mutating func invitation(_ link: InvitationPreview, seenBy visitor: Visitor, called name: String?) {
     field("circleName", link.circle.name)
     field("type", link.circle.kind.rawValue)
     field("inviterName", link.inviter.name)
     field("memberCount", link.circle.members.count { $0.status == .accepted })
     if let own = link.circle[visitor], own.status == .accepted, own.id != link.member?.id {
       field("circleId", link.circle.id)
+      field("ownName", own.name)
     }
+    field("replacesName", link.lostMember?.name)
+    let others = link.circle.members.filter { $0.status == .accepted && $0.id != link.member?.id }
+    if let name = name?.folded, others.contains(where: { $0.name.folded == name }) { field("isNameTaken", true) }
   }
 }
 

@@ -38,28 +38,39 @@ extension CircleService {
 
   /// Any member may invite others. Existing members stay unchanged.
   ///
-  /// - Parameter isLimited: whether the inviter asks for it, and not the tenant.
+  /// - Parameter isLimited: whether the inviter asks for it with their link, and not the tenant. It is pending then.
   package func invite(
     _ tenant: TenantID, _ circle: String, _ phone: PhoneNumber, name: String?, by inviter: PhoneNumber,
     isLimited: Bool = false, staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try CustomerChange(name: name).check()
     return try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
-      try invite(phone, called: name, to: &circle, by: inviter, isLimited: isLimited, in: records, at: now)
+      try invite(
+        phone, called: name, to: &circle, by: inviter, isLimited: isLimited, needsAcceptance: isLimited, in: records,
+        at: now)
     }
   }
 
+  /// - Returns: whether the tenant's servers were asked to send a message.
+  @discardableResult
   func invite(
     _ phone: PhoneNumber, called name: String?, to circle: inout Circle, by inviter: PhoneNumber, isLimited: Bool,
-    in records: any RecordTransaction, at now: Timestamp
-  ) throws {
+    needsAcceptance: Bool, in records: any RecordTransaction, at now: Timestamp
+  ) throws -> Bool {
     try circle.requireMember(inviter)
     try circle.requireActive()
-    guard circle[phone] == nil else { return }
-    try records.invite(phone, called: name, to: &circle, at: now)
-    guard isLimited, directory.hasGuestQuotas else { return }
-    try records.requireBelowMaxCircles(circle.tenant, for: phone)
-    try records.use(.invitations(circle.tenant, by: inviter), at: now)
+    var isSent = false
+    if let known = circle[orPending: phone] {
+      guard known.isPending, !needsAcceptance else { return false }
+      circle.change(known, at: now) { $0.needsAcceptance = false }
+    } else {
+      isSent = try records.invite(phone, called: name, to: &circle, needsAcceptance: needsAcceptance, at: now)
+    }
+    if isLimited, directory.hasGuestQuotas {
+      try records.requireBelowMaxCircles(circle.tenant, for: phone, pending: needsAcceptance)
+      try records.use(.invitations(circle.tenant, by: inviter), at: now)
+    }
+    return isSent
   }
 
   package func acceptInvitation(
@@ -67,10 +78,21 @@ extension CircleService {
     if condition: Precondition = .none
   ) async throws -> Circle {
     try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
-      let member = try circle.requireMember(phone)
+      let member = try circle.requireMember(phone, mayBePending: true)
       try circle.requireActive()
-      if member.status == .invited { try records.accept(member, in: &circle, at: now) }
+      if member.status == .invited { try accept(member, in: &circle, records, at: now) }
     }
+  }
+
+  /// The link that was made for them ends, so that nobody else takes their place with it.
+  package func accept(
+    _ member: Circle.Member, in circle: inout Circle, _ records: any RecordTransaction, at now: Timestamp
+  ) throws {
+    if let phone = member.phone, member.isPending, directory.hasGuestQuotas {
+      try records.requireBelowMaxCircles(circle.tenant, for: phone)
+    }
+    circle.accept(member, at: now)
+    try records.withdrawInvitations(to: circle, for: member)
   }
 
   package func transfer(
@@ -89,6 +111,7 @@ extension CircleService {
     try await change(tenant, circle, by: staff, if: condition) { circle, now, records in
       circle.close(at: now)
       try records.withdrawInvitations(to: circle)
+      for member in circle.members { try records.store(profile: nil, of: member, in: circle) }
     }
   }
 
@@ -98,12 +121,17 @@ extension CircleService {
   }
 
   /// A customer's circles, last joined first.
+  ///
+  /// - Parameter includingPending: only for the customer's own eyes.
   package func list(
-    _ tenant: TenantID, of phone: PhoneNumber, size: Int = 50, after: PageToken? = nil
+    _ tenant: TenantID, of phone: PhoneNumber, size: Int = 50, after: PageToken? = nil, includingPending: Bool = false
   ) async throws -> Page<Circle> {
     try await directory.store.readRecords { records in
       _ = try records.requireCustomer(tenant, phone)
-      return try records.circles(tenant, of: phone, size: size, after: after)
+      if includingPending { return try records.circles(tenant, of: phone, size: size, after: after) }
+      let page = try records.page(Circle.ofActiveCustomer, tenant, phone, size: size, after: after)
+        .map { try records.requireCircle(tenant, $0) }
+      return Page(entries: page.entries.filter { $0[phone] != nil }, next: page.next)
     }
   }
 
@@ -162,32 +190,35 @@ extension CircleService {
 
 extension RecordTransaction {
   /// Adds an invited customer, and tells them. An unknown number becomes an unverified customer with the given name.
-  @discardableResult
+  ///
+  /// - Returns: whether the tenant's servers were asked to send a message.
   func invite(
-    _ phone: PhoneNumber, called name: String?, to circle: inout Circle, at now: Timestamp
-  ) throws -> Circle.Member {
+    _ phone: PhoneNumber, called name: String?, to circle: inout Circle, needsAcceptance: Bool, at now: Timestamp
+  ) throws -> Bool {
     let known = try customer(circle.tenant, phone)
-    let member = try circle.add(
-      Circle.Member(phone: phone, name: known?.name ?? name ?? "Guest", status: .invited), at: now)
+    var member = Circle.Member(phone: phone, name: known?.name ?? name ?? "Guest", status: .invited)
+    if needsAcceptance { (member.needsAcceptance, member.invitedAs) = (true, name) }
+    member = try circle.add(member, at: now)
     if known == nil {
       try insert(
         Customer(
           tenant: circle.tenant, phone: phone, name: member.name, isVerified: false, createdAt: now, updatedAt: now))
     }
+    let quotas = needsAcceptance ? Quota.pendingInvitations(circle.tenant, to: phone, circle: circle.id) : []
+    guard try quotas.allSatisfy({ try count($0, at: now) == nil }) else { return false }
+    let isSent = try wouldSendMessage(to: phone, of: circle.tenant, at: now)
     try notify(.invited, of: circle, order: nil, to: [member], at: now)
-    return member
+    return isSent
   }
 
-  /// The link that was made for them ends, so that nobody else takes their place with it.
-  func accept(_ member: Circle.Member, in circle: inout Circle, at now: Timestamp) throws {
-    circle.change(member, at: now) { $0.status = .accepted }
-    try withdrawInvitations(to: circle, for: member)
-  }
-
-  func requireBelowMaxCircles(_ tenant: TenantID, for phone: PhoneNumber) throws {
+  /// Pending invitations are counted apart, or strangers could keep somebody out of all other circles.
+  func requireBelowMaxCircles(_ tenant: TenantID, for phone: PhoneNumber, pending: Bool = false) throws {
     let max = Circle.maxPerPerson
-    guard try page(Circle.ofCustomer, tenant, phone, size: max).entries.count < max else {
-      throw RecordRejection(.tooManyCircles, "a customer is in at most \(max) circles")
+    let rows = try run(
+      "SELECT circle FROM circle_members WHERE tenant = $1 AND phone = $2 AND \(pending ? "" : "NOT") \(Circle.isPending) LIMIT $3",
+      tenant, phone, max)
+    guard rows.count < max else {
+      throw RecordRejection(.tooManyCircles, "a customer is \(pending ? "invited to" : "in") at most \(max) circles")
     }
   }
 }

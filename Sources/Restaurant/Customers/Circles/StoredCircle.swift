@@ -26,6 +26,7 @@ extension RecordTransaction {
     guard let row = rows.first else { return nil }
     var circle = try Circle(row: row)
     circle.activeOrders = try (row["running_order"] as String?).map { [$0] } ?? []
+    var inferred: [Int: RecordRow] = [:]
     for row in rows {
       // A circle without members has one row.
       guard let joinedAt: Timestamp = try row["joined_at"] else { continue }
@@ -33,7 +34,17 @@ extension RecordTransaction {
         try row["member_id"] as String? ?? "\(Circle.provisionalPrefix)\(joinedAt.millis)-\(circle.members.count)"
       if circle.members.last?.id != id { circle.members.append(try Circle.Member(row).joined(as: id, at: joinedAt)) }
       if let browser: String = try row["browser"] { circle.members[circle.members.count - 1].browsers.insert(browser) }
+      if try row["needs_acceptance"] as Bool? == nil, try row["membership"] as Circle.Membership == .invited {
+        inferred[circle.members.count - 1] = row
+      }
     }
+    // 0.5.0 does not store who has invited. It was a page if the circle was made there, or if a browser has made their link.
+    let isFromPage = circle.createdBy == .unknown || circle.owner?.usesPage == true
+    for (index, row) in inferred {
+      let inviter = try (row["invited_by"] as String?).flatMap { circle[id: $0] }
+      circle.members[index].needsAcceptance = isFromPage || inviter?.usesPage == true
+    }
+    circle.hasInferredInvitations = !inferred.isEmpty
     // 0.4.0 sees no guests. When the last customer leaves there, it closes the circle and leaves it without an owner.
     if let heir = circle.members.firstIndex(where: { $0.phone == nil && $0.status == .accepted }) {
       if circle.closedAt == nil { circle.status = .active }
@@ -62,8 +73,11 @@ extension RecordTransaction {
   package func update(_ circle: Circle, from before: Circle) throws {
     guard circle != before else { return }
     try update(circle)
+    // A member whose number changes gets a new row.
+    var movedProfiles: [(member: Circle.Member, profile: String?)] = []
     for old in before.members {
       let new = circle[id: old.id]
+      if let new, new.phone != old.phone { movedProfiles.append((new, try storedProfile(of: old, in: circle))) }
       if let phone = old.phone, new?.phone != phone {
         try run("DELETE FROM circle_members WHERE circle = $1 AND phone = $2", circle.id, phone)
       } else if old.phone == nil, new == nil || new?.phone != nil {
@@ -80,11 +94,13 @@ extension RecordTransaction {
     for member in circle.members where before[id: member.id] != member {
       try put(member, in: circle, replacing: before)
     }
+    for (member, profile) in movedProfiles { try store(profile: profile, of: member, in: circle) }
     // Or its people would be members again.
     if circle.members.isEmpty, let order = circle.savedFrom {
       try run("DELETE FROM guest_circles WHERE collaborative_order = $1", order)
     }
     try persistMemberIDs(of: circle)
+    try persistInferredInvitations(of: circle)
     try noteUse(of: circle, at: circle.updatedAt)
   }
 
@@ -98,9 +114,30 @@ extension RecordTransaction {
     }
   }
 
+  /// Call it when the owner, the browsers or the links change, from which they were inferred.
+  func persistInferredInvitations(of circle: Circle) throws {
+    guard circle.hasInferredInvitations else { return }
+    for member in circle.members where member.status == .invited {
+      try run(
+        "UPDATE circle_members SET needs_acceptance = $3 WHERE circle = $1 AND phone = $2", circle.id, member.phone,
+        member.needsAcceptance)
+    }
+  }
+
+  /// What the circle's orders remember of a member. It is not loaded with the circle.
+  package func storedProfile<Profile: ColumnValue>(of member: Circle.Member, in circle: Circle) throws -> Profile? {
+    let (table, column, key) = member.row
+    return try first(Profile.self, "SELECT profile FROM \(table) WHERE circle = $1 AND \(column) = $2", circle.id, key)
+  }
+
+  package func store(profile: String?, of member: Circle.Member, in circle: Circle) throws {
+    let (table, column, key) = member.row
+    try run("UPDATE \(table) SET profile = $3 WHERE circle = $1 AND \(column) = $2", circle.id, key, profile)
+  }
+
   /// Guests and browsers are deleted a year after this.
   package func noteUse(of circle: Circle, at time: Timestamp) throws {
-    guard circle.members.contains(where: { $0.phone == nil || !$0.browsers.isEmpty }) else { return }
+    guard circle.members.contains(where: \.usesPage) else { return }
     try run("UPDATE circles SET used_at = $2 WHERE id = $1 AND (used_at IS NULL OR used_at < $2)", circle.id, time)
   }
 
@@ -119,9 +156,12 @@ extension RecordTransaction {
     if let phone = member.phone {
       try run(
         """
-        INSERT INTO circle_members (circle, id, role, status, joined_at, phone, tenant) VALUES ($1, $2, $3, $4, $5, $6, $7)
-        ON CONFLICT (circle, phone) DO UPDATE SET id = excluded.id, role = excluded.role, status = excluded.status
-        """, circle.id, member.id, member.role, member.status, member.joinedAt, phone, circle.tenant)
+        INSERT INTO circle_members (circle, id, role, status, joined_at, phone, tenant, needs_acceptance, invited_as)
+        VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)
+        ON CONFLICT (circle, phone) DO UPDATE SET id = excluded.id, role = excluded.role, status = excluded.status,
+          needs_acceptance = excluded.needs_acceptance, invited_as = excluded.invited_as
+        """, circle.id, member.id, member.role, member.status, member.joinedAt, phone, circle.tenant,
+        member.needsAcceptance, member.invitedAs)
     } else {
       try run(
         """
@@ -149,12 +189,28 @@ extension Circle.Member {
       phone: phone.isEmpty ? nil : row["phone"] as PhoneNumber, name: row["member_name"] as String? ?? "",
       status: row["membership"], origin: room.map { Circle.Seat(room: $0, participant: try row["origin_participant"]) })
     role = try row["role"]
+    guard status == .invited else { return }
+    (needsAcceptance, invitedAs) = try (row["needs_acceptance"] as Bool? ?? false, row["invited_as"])
+  }
+
+  fileprivate var usesPage: Bool { phone == nil || !browsers.isEmpty }
+
+  fileprivate var row: (table: String, column: String, key: String) {
+    phone.map { ("circle_members", "phone", $0.text) } ?? ("circle_guests", "id", id)
   }
 }
 
 extension Circle {
   static let ofCustomer = PageQuery(
     "SELECT circle, joined_at FROM circle_members", where: "tenant = $1 AND phone = $2", by: "joined_at", "circle"
+  ) { try $0["circle"] as String }
+
+  /// A condition on `circle_members`. It misses invitations that are only inferred.
+  static let isPending = "(status = 'invited' AND coalesce(needs_acceptance, 0) = 1)"
+
+  static let ofActiveCustomer = PageQuery(
+    "SELECT circle, joined_at FROM circle_members", where: "tenant = $1 AND phone = $2 AND NOT \(isPending)",
+    by: "joined_at", "circle"
   ) { try $0["circle"] as String }
 
   static let ofTenant = PageQuery("SELECT id, created_at FROM circles", where: "tenant = $1", by: "created_at", "id") {
@@ -171,10 +227,14 @@ extension Circle {
     ) AS running_order
     FROM circles c LEFT JOIN (
       SELECT id AS member_id, phone, role, status AS membership, joined_at, NULL AS origin_room, NULL AS origin_participant,
-        (SELECT name FROM customers p WHERE p.tenant = $1 AND p.phone = circle_members.phone) AS member_name
+        (SELECT name FROM customers p WHERE p.tenant = $1 AND p.phone = circle_members.phone) AS member_name,
+        needs_acceptance, invited_as, CASE WHEN needs_acceptance IS NULL AND status = 'invited' THEN (
+          SELECT min(invited_by) FROM circle_invitations i WHERE i.circle = $2 AND i.member = circle_members.id
+        ) END AS invited_by
       FROM circle_members WHERE circle = $2
       UNION ALL
-      SELECT id, '', role, status, joined_at, origin_room, origin_participant, name FROM circle_guests WHERE circle = $2
+      SELECT id, '', role, status, joined_at, origin_room, origin_participant, name, 0, NULL, NULL
+      FROM circle_guests WHERE circle = $2
     ) m ON true LEFT JOIN circle_browsers b ON b.circle = $2 AND b.member = m.member_id
     WHERE c.tenant = $1 AND c.id = $2 ORDER BY m.joined_at, m.phone, length(m.member_id), m.member_id
     """

@@ -38,7 +38,7 @@ extension Circle {
   /// A browser that has opened a customer's link stays the guest that it was. The two are never merged: the link may be a
   /// stranger's, who would get into the guest's circles.
   package subscript(_ visitor: Visitor) -> Member? {
-    let customer = visitor.customer.flatMap { self[$0.phone] }
+    let customer = visitor.customer.flatMap { self[orPending: $0.phone] }
     return customer?.status == .accepted ? customer : self[browser: visitor.browser] ?? customer
   }
 
@@ -59,7 +59,7 @@ extension Circle {
   /// - Throws: `limit_exceeded`.
   package mutating func add(browser: String, to member: Member, at now: Timestamp) throws {
     guard self[browser: browser] == nil else { return }
-    guard member.browsers.count < Self.maxBrowsersPerMember else {
+    guard try requireMember(id: member.id).browsers.count < Self.maxBrowsersPerMember else {
       throw RecordRejection(
         .limitExceeded, "a member has at most \(Self.maxBrowsersPerMember) devices: ask the owner for a new invitation")
     }
@@ -80,11 +80,14 @@ extension RecordTransaction {
       .sorted { ($1.createdAt, $1.id) < ($0.createdAt, $0.id) }
   }
 
+  package func circleCount(ofBrowser browser: String) throws -> Int {
+    try first(Int.self, "SELECT count(*) FROM circle_browsers WHERE browser = $1", browser) ?? 0
+  }
+
   /// - Throws: `too_many_circles`.
   package func requireBelowMaxCircles(for visitor: Visitor) throws {
     if let phone = visitor.customer?.phone { try requireBelowMaxCircles(visitor.tenant, for: phone) }
-    let count = try first(Int.self, "SELECT count(*) FROM circle_browsers WHERE browser = $1", visitor.browser) ?? 0
-    guard count < Circle.maxPerPerson else {
+    guard try circleCount(ofBrowser: visitor.browser) < Circle.maxPerPerson else {
       throw RecordRejection(.tooManyCircles, "a browser is in at most \(Circle.maxPerPerson) circles")
     }
   }

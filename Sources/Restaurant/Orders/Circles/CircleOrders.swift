@@ -16,127 +16,66 @@ package struct CirclePlace: Sendable {
   package var isNew = false
 }
 
-/// What a circle's last orders say about its next one. Nothing of it is stored apart, so it ends with erasure and retention.
-private struct Habits: Sendable {
+/// How an order begins that a member starts on the page.
+private struct OrderDefaults: Sendable {
   var split = OrderCommand.SplitRequest.itemized
-  /// Nil after eating in.
   var fulfilment: FulfilmentChange?
-  /// The member's own.
-  var dietaryNote: String?
 }
 
 extension OwnCircles {
-  private enum Admission: Sendable {
-    case members(OrderAdmission)
-    /// An order that `Visits.nextOrder` has started.
-    case open(RoomID, OrderMember)
-  }
-
-  /// Joins a circle's running order, or starts one and tells the others. Members who start at once meet in one order, because
-  /// that is decided in the tenant's turn.
+  /// Joins a circle's running order, or starts one that is like the last.
   ///
   /// - Parameter willStart: may refuse a new order.
-  /// - Throws: `circle_not_found`, `not_member`, `circle_closed`, `no_guests`, `too_many_orders`, `RefusalNotice`.
+  /// - Throws: what `CollaborativeOrders.enter` does.
   package func order(with id: String, by visitor: Visitor, willStart: () throws -> Void = {}) async throws
     -> CirclePlace
   {
-    let running = try await directory.store.readRecords { [now = directory.now()] records in
-      let circle = try records.requireCircle(visitor.tenant, id)
-      _ = try circle.requireMember(visitor)
-      return try records.runningRoom(of: circle, at: now)
-    }
-    let rule = try await guests.rule(of: visitor.tenant)
-    if let running {
-      do {
-        return try await enter(id, by: visitor, under: rule)
-      } catch let notice as RefusalNotice where notice.isEndOfOrder {
-        // The records do not know yet.
-        try await orders.update(running)
-      }
-    }
-    try willStart()
-    return try await enter(id, by: visitor, under: rule)
-  }
-
-  private func enter(_ id: String, by visitor: Visitor, under rule: GuestRule) async throws -> CirclePlace {
-    let (orderID, customerID) = (directory.makeID(), directory.makeID())
-    let (circle, admission, habits) = try await directory.writeNow(visitor.tenant) { records, now in
-      let circle = try records.requireCircle(visitor.tenant, id)
-      let member = try circle.requireMember(visitor)
-      let admission = try admit(
-        member, of: circle, visitor, under: rule, ids: (orderID, ParticipantID(customerID)), in: records, at: now)
-      return (circle, admission, try records.habits(of: member, in: circle))
-    }
-    switch admission {
-    case .open(let room, let member):
-      let join = OrderCommand.Join(name: member.name, tenant: circle.tenant, circle: room.name)
-      let state = try await orders.ask(orders.operation(.join(join), by: member.id), room).state
-      if let ended = state.flatMap(RefusalNotice.init(endOf:)) { throw ended }
-      return CirclePlace(circle: circle, room: room, participant: member.id)
-    case .members(let admission):
-      let seat = try await orders.enter(admission, from: .person)
-      let place = CirclePlace(
-        circle: circle, room: seat.order.room, participant: seat.participant.id, isNew: seat.isNew)
-      try await apply(habits, to: seat.view.state, at: place)
-      return place
-    }
-  }
-
-  private func admit(
-    _ member: Circle.Member, of circle: Circle, _ visitor: Visitor, under rule: GuestRule,
-    ids: (order: String, customer: ParticipantID), in records: TenantTurn, at now: Timestamp
-  ) throws -> Admission {
-    if member.phone == nil { try rule.requireGuests() }
-    func seat(in room: RoomID) throws -> OrderMember {
-      let entry = Entry(tenant: circle.tenant, room: room, key: visitor.key)
-      return OrderMember(id: try records.seat(member, of: circle, at: entry), name: member.name, phone: nil)
-    }
-    func admit(to order: CollaborativeOrderRecord) throws -> OrderAdmission {
-      if let phone = member.phone, try records.seats(in: order.room).values.allSatisfy({ $0 != member.id }) {
-        return try records.admit(phone, to: order, as: ids.customer, at: now)
-      }
-      return try records.admission(try seat(in: order.room), order)
-    }
-    if let running = try records.runningOrder(circle.tenant, of: circle.id) { return .members(try admit(to: running)) }
-    if let room = try records.runningRoom(of: circle, at: now) { return .open(room, try seat(in: room)) }
-    guard circle.mayStartOrder(member, under: rule) else { throw RecordRejection.noVisitors }
-    if directory.hasGuestQuotas { try records.use(.orders(ofCircle: circle.id), at: now) }
-    guard let room = RoomID(ids.order) else { preconditionFailure("'\(ids.order)' is not a room's name") }
-    let host = member.phone == nil ? Entry.participant(in: room, key: visitor.key) : ids.customer
-    return .members(try records.startOrder(of: circle, in: room, host: host, kind: .dineIn, at: now, admitting: admit))
-  }
-
-  /// The ids are fixed, so that coming in again undoes no later choice.
-  private func apply(_ habits: Habits, to state: CollaborativeOrder, at place: CirclePlace) async throws {
-    func perform(_ command: OrderCommand, _ name: String) async throws {
-      let id = OperationSource.records.id(name, by: place.participant)
-      _ = try await orders.ask(Operation(id: id, after: nil, command: command), place.room)
-    }
-    if let note = habits.dietaryNote, state.dietaryNotes[place.participant] == nil {
-      try await perform(.setDietaryNote(note), "last-dietary-note")
-    }
+    let request = CircleOrderRequest(
+      tenant: visitor.tenant, caller: .visitor(visitor, try await guests.rule(of: visitor.tenant)), target: .circle(id))
+    let (admission, seat) = try await orders.enter(request, willStart: willStart)
+    let (state, own) = (seat.view.state, seat.participant.id)
     // A request that has started the order may have failed here.
-    let isUntouched = state.owner == place.participant && state.initiatedBy == place.participant && state.items.isEmpty
-    guard place.isNew || isUntouched && state.status == .active && state.fulfilment == nil else { return }
-    if state.split == .equal { try await perform(.updateSplit(habits.split), "last-split") }
-    guard let change = habits.fulfilment else { return }
+    let isUntouched = state.owner == own && state.initiatedBy == own && state.items.isEmpty && state.fulfilment == nil
+    if seat.isNew || isUntouched && state.status == .active && state.isForMembers {
+      try await applyDefaults(to: state, for: admission)
+    }
+    return CirclePlace(circle: admission.circle, room: admission.room, participant: own, isNew: seat.isNew)
+  }
+
+  private func applyDefaults(to state: CollaborativeOrder, for host: CircleAdmission) async throws {
+    let defaults = try await directory.store.readRecords { try $0.defaults(for: host.member, in: host.circle) }
+    if state.split == .equal {
+      // The id is fixed, so that coming in again undoes no later choice.
+      let id = OperationSource.records.id("last-split", by: host.participant.id)
+      _ = try await orders.ask(Operation(id: id, after: nil, command: .updateSplit(defaults.split)), host.room)
+    }
+    guard let change = defaults.fulfilment else { return }
     do {
-      _ = try await orders.setFulfilment(change, in: place.room, state, by: place.participant)
+      _ = try await orders.setFulfilment(change, in: host.room, state, by: host.participant.id)
     } catch let rejection as RecordRejection where [.typeNotOffered, .outsideArea].contains(rejection.code) {
       // The restaurant has changed its service, so the page asks the host.
     }
   }
 
-  /// A member's place in an order in which they have taken part, also after the circle was closed: they may have to pay.
+  /// A member's place in an order in which they have taken part. They may have to pay, so they keep it after the circle was
+  /// closed, and an unpaid one after they have left.
   ///
   /// - Throws: `circle_not_found`, `not_member`, `not_joined`, `removed`.
   package func place(in room: RoomID, of id: String, for visitor: Visitor) async throws -> CirclePlace {
     let place = try await directory.store.readRecords { records in
       let circle = try records.requireCircle(visitor.tenant, id)
-      guard let member = circle[visitor] else { throw RecordRejection.notMember }
-      let participant = try records.participant(member, of: circle, in: room)
-      let order = try records.collaborativeOrder(circle.tenant, room.name)
-      guard let participant, try order?.circle == id || records.seats(in: room)[participant] != nil else {
+      let member = circle[visitor].flatMap { $0.isPending ? nil : $0 }
+      let participant = try member.flatMap { try records.participant($0, of: circle, in: room) }
+      let order = try records.collaborativeOrder(circle.tenant, room.name).flatMap { $0.circle == id ? $0 : nil }
+      if let order, order.status == .finalized {
+        let customer = try visitor.customer.flatMap { try records.participant($0.phone, of: order) }
+        let own = [participant, Entry.participant(in: room, key: visitor.key), customer?.id].compactMap(\.self)
+        if let debtor = try own.first(where: { try Receipt(order, for: $0, in: records)?.owed ?? .zero > .zero }) {
+          return CirclePlace(circle: circle, room: room, participant: debtor)
+        }
+      }
+      guard member != nil else { throw RecordRejection.notMember }
+      guard let participant, try order != nil || records.seats(in: room)[participant] != nil else {
         throw RecordRejection(.notJoined, "only participants of the order may do this")
       }
       return CirclePlace(circle: circle, room: room, participant: participant)
@@ -151,18 +90,10 @@ extension OwnCircles {
   package func pastOrders(of id: String, for visitor: Visitor, size: Int, after: PageToken?) async throws -> Page<
     Receipt
   > {
-    try await directory.store.readRecords { records in
+    try await directory.readBounded { records in
       let circle = try records.requireCircle(visitor.tenant, id)
       return try records.receipts(of: circle, for: try circle.requireMember(visitor), size: size, after: after)
     }
-  }
-}
-
-extension Circle {
-  /// Where guests need an invitation, a customer's circle is one.
-  func mayStartOrder(_ member: Member, under rule: GuestRule) -> Bool {
-    let isCustomers = owner.map { $0.phone != nil && $0.status == .accepted } ?? false
-    return member.phone != nil || rule == .anybody || rule == .invited && isCustomers
   }
 }
 
@@ -187,36 +118,30 @@ extension RecordTransaction {
       CollaborativeOrderRecord.placedByMembers, circle.tenant, circle.id, circle.createdAt, size: size, after: after)
   }
 
-  fileprivate func habits(of member: Circle.Member, in circle: Circle) throws -> Habits {
-    let orders = try placedOrders(of: circle, size: OwnCircles.recentOrders, after: nil).entries
-    let last = try orders.compactMap { order in
-      try order.state.map { (state: $0, room: order.room, own: try participant(member, of: circle, in: order.room)) }
+  fileprivate func defaults(for host: Circle.Member, in circle: Circle) throws -> OrderDefaults {
+    var defaults = OrderDefaults()
+    guard let last = try placedOrders(of: circle, size: 1, after: nil).entries.first?.state else { return defaults }
+    let isEqual = last.split == .equal
+    defaults.split = try supports(.memberProfiles) ? .remembered(isEqual: isEqual) : isEqual ? .equal : .itemized
+    let address = try addresses(in: circle).visible(to: host).first?.entered.contact
+    var type = last.fulfilment?.type ?? .dineIn
+    guard type != .dineIn || address != nil else { return defaults }
+    // Only an order with a type can offer the address.
+    if address != nil, try !settings(of: circle.tenant).service.orderTypes.contains(type) { type = .delivery }
+    // Members do not see each other's numbers.
+    let own = try profile(of: host, in: circle).contact.flatMap(contact(withID:)).flatMap {
+      $0.isHidden ? nil : $0.contact
     }
-    var habits = Habits()
-    if last.first?.state.split == .equal { habits.split = .equal }
-    if let (state, _, own) = last.first(where: { $0.own != nil }) {
-      habits.dietaryNote = own.flatMap { state.dietaryNotes[$0] }
-    }
-    guard let type = last.first?.state.fulfilment?.type, type != .dineIn else { return habits }
-    var contact = Contact(name: member.name)
-    for (state, room, own) in last {
-      // The address of somebody who has left goes with them.
-      guard let entered = try self.contact(of: state), let host = entered.enteredBy,
-        try seats(in: room)[host] != nil
-          || participants(ofCart: room.name).contains(where: { $0.id == host && circle[$0.phone] != nil })
-      else { continue }
-      if contact.address == nil { (contact.address, contact.note) = (entered.contact.address, entered.contact.note) }
-      // Members do not see each other's numbers.
-      if contact.phone == nil, own != nil, entered.enteredBy == own {
-        (contact.name, contact.phone) = (entered.contact.name ?? member.name, entered.contact.phone)
-      }
-    }
-    habits.fulfilment = FulfilmentChange(type: type, contact: .replace(contact))
-    return habits
+    let contact = Contact(
+      name: own?.name ?? host.name, phone: own?.phone, address: address?.address, note: address?.note)
+    defaults.fulfilment = FulfilmentChange(type: type, contact: .replace(contact))
+    return defaults
   }
 }
 
 extension CollaborativeOrderRecord {
-  fileprivate static let placedByMembers = pages(
-    where: "tenant = $1 AND circle = $2 AND status = 'finalized' AND for_members = 1 AND created_at >= $3")
+  /// `$1` is the tenant, `$2` the circle, `$3` the earliest time.
+  static let isPlacedByMembers =
+    "tenant = $1 AND circle = $2 AND status = 'finalized' AND for_members = 1 AND created_at >= $3"
+  fileprivate static let placedByMembers = pages(where: isPlacedByMembers)
 }

@@ -9,6 +9,8 @@ package import Tenants
 /// Why somebody is no longer in a circle.
 package enum CircleDeparture: Sendable {
   case left
+  /// By the route of a visit, whose clients expect to stay in the running order.
+  case leftSavedGroup
   /// The links into the circle and into its running order end, because they may know them.
   case removed
   /// By a request that names phone numbers. The order's invitations stay, because its sender may have given them to guests.
@@ -53,15 +55,18 @@ extension CollaborativeOrders {
       var circle = before
       let departure = try remove(&circle, now)
       let gone = before.members.filter { circle[id: $0.id] == nil }
-      let seats = try gone.compactMap { try records.runningSeat(of: $0, in: before, at: now) }
+      let seats =
+        departure == .leftSavedGroup ? [] : try gone.compactMap { try records.runningSeat(of: $0, in: before, at: now) }
       return CircleRemoval(before: before, after: circle, gone: gone, seats: seats, departure: departure)
     }
     return try await write(tenant) { records in
       try plan(in: records).seats
     } _: { records in
       let removal = try plan(in: records)
+      // Or the copies of their address in orders of 0.5.0 would pass for those of others.
+      try records.importProfiles(of: removal.before)
       try records.update(removal.after, from: removal.before)
-      if removal.departure == .left {
+      if removal.departure == .left || removal.departure == .leftSavedGroup {
         try records.noteLeavers(removal.gone, of: removal.after)
       } else if removal.gone.contains(where: { $0.status == .accepted }) {
         try records.withdrawInvitations(to: removal.after)

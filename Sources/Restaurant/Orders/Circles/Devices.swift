@@ -59,6 +59,14 @@ extension OwnCircles {
     return try await directory.writeNow(visitor.tenant) { records, now in
       let end = now.advanced(by: DeviceCode.lifetime)
       try directory.use(.deviceCode, by: visitor, in: records, at: now)
+      // The code names only the browser, which may have acted through a customer's link so far.
+      for circle in try records.circles(of: visitor) where circle[browser: visitor.browser] == nil {
+        guard let member = circle[visitor], member.status == .accepted,
+          member.browsers.count < Circle.maxBrowsersPerMember - 1,
+          try records.circleCount(ofBrowser: visitor.browser) < Circle.maxPerPerson
+        else { continue }
+        try records.changeCircle(circle.tenant, circle.id) { try $0.add(browser: visitor.browser, to: member, at: now) }
+      }
       try records.run("DELETE FROM device_codes WHERE browser = $1", visitor.browser)
       try records.run(
         "INSERT INTO device_codes (id, browser, sealed, expires_at) VALUES ($1, $2, $3, $4)",
@@ -68,12 +76,15 @@ extension OwnCircles {
     }
   }
 
-  /// Lets the visitor's browser act for whomever the code's browser acts for. That one gains nothing, so a stranger's code
-  /// opens nothing of the visitor's.
+  /// Lets the visitor's browser act for whomever the code's browser acts for. Where it is another member, that twin goes.
+  /// The code's browser gets into no further circle, so a stranger's code opens none of the visitor's.
   ///
-  /// - Returns: the data.
-  /// - Throws: `code_not_found`, `limit_exceeded`.
-  package func redeem(_ code: DeviceCode, by visitor: Visitor) async throws -> String {
+  /// - Parameter merge: whether the visitor has confirmed that both are the same person.
+  /// - Returns: the data, and the number of open circles that the code has given.
+  /// - Throws: `code_not_found`, `limit_exceeded`, `merge_required`, `already_member`.
+  package func redeem(_ code: DeviceCode, by visitor: Visitor, merge: Bool = false) async throws -> (
+    data: String, circleCount: Int
+  ) {
     let (id, now) = (code.id(at: visitor.tenant), directory.now())
     let unknown = RecordRejection(
       .codeNotFound, "this code is wrong, used or expired: make a new one on the other device")
@@ -82,17 +93,22 @@ extension OwnCircles {
       try !$0.run("SELECT id FROM device_codes WHERE id = $1", id).isEmpty
     }
     guard isKnown else { throw unknown }
-    let sealed: String = try await directory.write(visitor.tenant) { records in
+    let (sealed, count, merges) = try await directory.write(visitor.tenant) { records in
       let rows = try records.run("DELETE FROM device_codes WHERE id = $1 RETURNING browser, sealed, expires_at", id)
       guard let row = rows.first, now < (try row["expires_at"] as Timestamp) else { throw unknown }
       let first: String = try row["browser"]
-      for circle in try records.circles(visitor.tenant, ofBrowser: first) {
-        guard let member = circle[browser: first] else { continue }
-        try records.changeCircle(circle.tenant, circle.id) { try $0.add(browser: visitor.browser, to: member, at: now) }
+      guard first != visitor.browser else {
+        throw RecordRejection(.alreadyMember, "this browser has made the code: enter it on the other device")
       }
-      return try row["sealed"]
+      let circles = try records.circles(visitor.tenant, ofBrowser: first)
+      let merges = try circles.flatMap { try records.link(visitor, toBrowser: first, in: $0, merge: merge, at: now) }
+      guard try records.circleCount(ofBrowser: visitor.browser) <= Circle.maxPerPerson else {
+        throw RecordRejection(.limitExceeded, "a browser is in at most \(Circle.maxPerPerson) circles")
+      }
+      return (try row["sealed"] as String, circles.count { $0.status == .active }, merges)
     }
-    return try code.open(sealed)
+    for (circle, twin) in merges { try await finishMerge(in: circle, of: visitor, twin: twin) }
+    return (try code.open(sealed), count)
   }
 
   /// Gives a guest another name in all their circles.
@@ -126,6 +142,27 @@ extension OwnCircles {
 }
 
 extension RecordTransaction {
+  /// - Returns: for each twin that has gone, the changed circle and the twin's seat in the running order.
+  fileprivate func link(
+    _ visitor: Visitor, toBrowser first: String, in before: Circle, merge isConfirmed: Bool, at now: Timestamp
+  )
+    throws -> [(Circle, Circle.Seat?)]
+  {
+    guard let member = before[browser: first] else { return [] }
+    let twins = before.members.filter {
+      $0.browsers.contains(visitor.browser) || $0.status == .accepted && $0.id == before[visitor]?.id
+    }
+    var (circle, seats) = (before, [Circle.Seat?]())
+    for twin in twins where twin.id != member.id && before.status == .active {
+      try circle.merge(twin, into: circle.requireMember(id: member.id), isConfirmed: isConfirmed, at: now)
+      seats.append(try runningSeat(of: twin, in: before, at: now))
+      try merge(twin, into: member, of: before)
+    }
+    try circle.add(browser: visitor.browser, to: member, at: now)
+    try update(circle, from: before)
+    return seats.map { (circle, $0) }
+  }
+
   /// Deletes what a browser has outside of circles.
   package func forgetVisitor(browser: String) throws {
     try run("DELETE FROM device_codes WHERE browser = $1", browser)

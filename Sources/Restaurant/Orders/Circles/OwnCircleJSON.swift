@@ -24,8 +24,35 @@ package struct NewCircleRequest: RecordRequest {
   }
 }
 
+/// `{sharedWith}`: members' ids.
+package struct AddressSharingRequest: RecordRequest {
+  package static let readOnlyFields: Set<String> = ["deliveryAddress", "note"]
+
+  package let audience: [String]
+
+  package init(from body: inout InputObject) throws(WireError) {
+    audience = try (body.required("sharedWith") as MemberIDs).ids
+  }
+
+  private struct MemberIDs: FieldValue {
+    let ids: [String]
+
+    static let rule = "an array of at most 200 members' ids"
+
+    static func read(_ kind: JSONReader.Kind, from reader: inout JSONReader) throws(WireError) -> MemberIDs? {
+      try reader.strings(atMost: 200) { $0 }.map { MemberIDs(ids: $0) }
+    }
+  }
+}
+
 extension JSONWriter {
-  /// Of other members only the names. Somebody who was invited by number has given none yet, and their record's is not shown.
+  package mutating func address(own: OwnAddress) {
+    field("deliveryAddress", own.contact?.address)
+    field("note", own.contact?.note)
+    field("sharedWith", own.sharedWith)
+  }
+
+  /// Of other members only the names.
   package mutating func circle(_ view: OwnCircle) {
     let circle = view.circle
     field("id", circle.id)
@@ -54,6 +81,12 @@ extension JSONWriter {
   package mutating func circleOrder(_ receipt: Receipt) {
     var shown = receipt
     shown.state.dietaryNotes = [:]
+    if receipt.guest == nil, let statements = receipt.state.dietaryStatements {
+      for (index, item) in receipt.state.items.enumerated() where statements[item.id]?.isEmpty == false {
+        shown.state.items[index].customization = nil
+      }
+      shown.state.leftOut.removeAll { statements[$0.id]?.isEmpty == false }
+    }
     for index in shown.state.participants.indices { shown.state.participants[index].phoneEnding = nil }
     self.receipt(shown)
   }

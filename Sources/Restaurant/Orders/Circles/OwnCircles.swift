@@ -20,14 +20,14 @@ package struct OwnCircle: Sendable {
   package let member: Circle.Member
   let mayStartOrder: Bool
   package var running: Running?
-  /// The last order, and recent ones that are not over for this member.
+  /// The last order, recent ones, and those that this member has not paid.
   var receipts: [Receipt] = []
 }
 
 /// What visitors of a restaurant's page do with their circles, where that concerns orders.
 package struct OwnCircles: Sendable {
-  /// How far back habits and unpaid shares are looked for.
-  static let recentOrders = 5
+  /// How many of the last orders, and of earlier unpaid ones, come with a circle.
+  fileprivate static let recentOrders = 5, maxUnpaidOrders = 20
 
   let guests: GuestAccess
 
@@ -46,8 +46,9 @@ package struct OwnCircles: Sendable {
     if !entries.isEmpty { try await claim(entries, for: visitor) }
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
     let (found, sendsMessages) = try await directory.store.readRecords { records in
+      let bounded = BoundedReads(records)
       let circles = try records.circles(of: visitor).map {
-        try records.view(of: $0, for: visitor, under: rule, at: now)
+        try bounded.view(of: $0, for: visitor, under: rule, at: now)
       }
       return (circles, try records.sendsMessages(visitor.tenant))
     }
@@ -56,7 +57,7 @@ package struct OwnCircles: Sendable {
 
   package func view(of circle: Circle, for visitor: Visitor) async throws -> OwnCircle {
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
-    let found = try await directory.store.readRecords { try $0.view(of: circle, for: visitor, under: rule, at: now) }
+    let found = try await directory.readBounded { try $0.view(of: circle, for: visitor, under: rule, at: now) }
     return try await withCurrentOrders([found])[0]
   }
 
@@ -78,7 +79,7 @@ package struct OwnCircles: Sendable {
     }
   }
 
-  private func reachableOrder(in room: RoomID) async throws -> CollaborativeOrder? {
+  func reachableOrder(in room: RoomID) async throws -> CollaborativeOrder? {
     do {
       return try await guests.order(in: room)
     } catch StoreError.unavailable {
@@ -118,6 +119,9 @@ package struct OwnCircles: Sendable {
         try circle.add(Circle.Member(name: other.name, status: .invited, origin: seat), at: now)
       }
       try records.add(circle)
+      if let visit, let note = visit.receipt.state.dietaryNotes[visit.participant] {
+        try records.changeProfile(of: circle.members[0], in: circle) { $0.dietaryNote = note }
+      }
       try records.notify(.invited, of: circle, order: nil, to: circle.members.dropFirst(), at: now)
       return circle
     }
@@ -125,30 +129,35 @@ package struct OwnCircles: Sendable {
 
   /// Makes the visitor a member by a link.
   ///
-  /// Whoever held that place before leaves the running order. The link may have been forwarded, so it does not give the orders in
-  /// which they have entered their number and address.
+  /// Whoever held that place before leaves the running order.
   ///
-  /// - Throws: `no_guests`, and what `CircleService.join` does.
-  package func join(by code: String, as visitor: Visitor, called name: String?) async throws -> Circle {
+  /// - Throws: `no_guests`, `invitation_not_found`, `invitation_ended`, `too_many_circles`, and what `CircleJoin` does.
+  package func join(by code: String, as visitor: Visitor, called name: String?, merge: Bool = false) async throws
+    -> Circle
+  {
     if visitor.customer == nil { try await guests.requireGuests(at: visitor.tenant) }
     let now = directory.now()
-    return try await orders.write(visitor.tenant) { records in
+    @Sendable func plan(in records: any RecordTransaction) throws -> (join: CircleJoin, ended: [Circle.Seat]) {
       let link = try records.preview(code, of: visitor.tenant, at: now)
-      // A request that will be refused for its name puts nobody out.
-      if link.circle[visitor] == nil { _ = try visitor.member(called: name) }
-      guard let replaced = link.memberReplaced(by: visitor) else { return [] }
-      return try records.runningSeat(of: replaced, in: link.circle, at: now).map { [$0] } ?? []
-    } _: { records in
-      let (circle, replaced) = try directory.circles.join(by: code, as: visitor, called: name, in: records, at: now)
-      guard let replaced else { return (circle, []) }
-      let seat = try records.runningSeat(of: replaced, in: circle, at: now)
-      try records.run(
-        """
-        DELETE FROM circle_seats WHERE circle = $1 AND member = $2 AND (room = $3 OR EXISTS (
-          SELECT 1 FROM order_contacts WHERE collaborative_order = room AND entered_by = participant))
-        """, circle.id, replaced.id, seat?.room.name ?? "")
-      return (circle, seat.map { [$0] } ?? [])
+      let join = try CircleJoin(by: link, as: visitor, called: name, merge: merge, at: now)
+      return (
+        join, try join.replaced.flatMap { try records.runningSeat(of: $0, in: link.circle, at: now) }.map { [$0] } ?? []
+      )
     }
+    let join = try await orders.write(visitor.tenant) { records in
+      try plan(in: records).ended
+    } _: { records in
+      let (join, ended) = try plan(in: records)
+      if let replaced = join.replaced {
+        try records.handOver(replaced, by: join, running: ended.first)
+        if let twin = join.twin { try records.merge(twin, into: replaced, of: join.link.circle) }
+      }
+      try directory.circles.save(join, in: records, at: now)
+      return (join, ended)
+    }
+    // The twin's seat is the member's now.
+    if join.twin != nil { try await finishMerge(in: join.circle, of: visitor, twin: nil) }
+    return join.circle
   }
 
   /// - Throws: `not_member`.
@@ -187,8 +196,8 @@ package struct OwnCircles: Sendable {
   }
 }
 
-extension RecordTransaction {
-  /// Somebody who is only invited sees no orders.
+extension BoundedReads {
+  /// Somebody who is only invited sees no orders. Those beyond the budget are only on the circle's pages of orders.
   fileprivate func view(of circle: Circle, for visitor: Visitor, under rule: GuestRule, at now: Timestamp) throws
     -> OwnCircle
   {
@@ -198,12 +207,20 @@ extension RecordTransaction {
     view.running = try runningRoom(of: circle, at: now).map { room in
       try OwnCircle.Running(
         room: room, participant: participant(member, of: circle, in: room),
-        state: collaborativeOrder(circle.tenant, room.name)?.state)
+        state: isSpent ? nil : collaborativeOrder(circle.tenant, room.name)?.state)
     }
+    guard !isSpent else { return view }
     let dayAgo = now.advanced(by: .seconds(-86400))
     view.receipts = try receipts(of: circle, for: member, size: OwnCircles.recentOrders, after: nil).entries
       .enumerated()
       .filter { $0.offset == 0 || $0.element.owed > .zero || $0.element.record.updatedAt > dayAgo }.map(\.element)
+    for id in try unpaidOrders(of: member, in: circle, limit: OwnCircles.maxUnpaidOrders)
+    where !isSpent && !view.receipts.contains(where: { $0.record.id == id }) {
+      let order = try requireCollaborativeOrder(circle.tenant, id)
+      if let receipt = try Receipt(order, for: try participant(member, of: circle, in: order.room), in: self) {
+        view.receipts.append(receipt)
+      }
+    }
     return view
   }
 }

@@ -66,11 +66,14 @@ extension OwnCircles {
         WHERE origin_participant \(records.indexedIn(RowList.select("$1", "seat text"))) AND origin_participant IS NOT NULL
         """, seats)
       for id in ids where found[id] == nil { found[id] = try records.circle(visitor.tenant, id).map { ($0, $0) } }
+      var count = try records.circleCount(ofBrowser: visitor.browser)
       return try found.values.compactMap { circle, before in
         var circle = circle
         if let member = entries.lazy.compactMap({ circle[origin: $0.participant] }).first,
-          member.browsers.count < Circle.maxBrowsersPerMember
+          member.browsers.count < Circle.maxBrowsersPerMember, circle[browser: visitor.browser] == nil,
+          count < Circle.maxPerPerson
         {
+          count += 1
           try circle.add(browser: visitor.browser, to: member, at: now)
         }
         return circle == before ? nil : (circle, before)

@@ -31,52 +31,20 @@ package struct OrderAdmission: Sendable {
 }
 
 extension CartService {
-  /// Starts a circle's order, or returns the running one, and lets the member in.
-  ///
-  /// The order exists before its room does; see `unopenedOrders`.
-  ///
-  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
-  /// - Throws: `circle_not_found`, `circle_closed`, `not_member`, `customer_not_found`, `too_many_orders`,
-  ///   `type_not_offered`, `outside_area`.
-  package func startOrder(
-    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType, isLimited: Bool = false
-  ) async throws -> OrderAdmission {
-    let (now, id, participant) = (directory.now(), directory.makeID(), directory.makeID())
-    guard let room = RoomID(id) else { preconditionFailure("'\(id)' is not a room's name") }
-    return try await directory.write(tenant) { records in
-      let circle = try records.requireCircle(tenant, circle)
-      try circle.requireMember(phone)
-      try circle.requireActive()
-      if let running = try records.runningOrder(tenant, of: circle.id) {
-        return try records.admit(phone, to: running, as: ParticipantID(participant), at: now)
-      }
-      try records.settings(of: tenant).service.requireServes(try records.requireCustomer(tenant, phone), kind)
-      if isLimited, directory.hasGuestQuotas { try records.use(.orders(tenant, startedBy: phone), at: now) }
-      return try records.startOrder(of: circle, in: room, host: ParticipantID(participant), kind: kind, at: now) {
-        try records.admit(phone, to: $0, as: $0.initiatedBy, at: now)
-      }
-    }
-  }
-
-  /// Lets a member of the circle into an order.
-  ///
-  /// - Throws: `order_not_found`, `order_ended`, `not_member`, `customer_not_found`.
-  package func joinOrder(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
-    let (now, participant) = (directory.now(), directory.makeID())
-    return try await directory.write(tenant) { records in
-      let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
-      if order.status.isTerminal { throw RecordRejection(.orderEnded, "the order is \(order.status.rawValue)") }
-      return try records.admit(phone, to: order, as: ParticipantID(participant), at: now)
-    }
-  }
-
   /// The access of a member who has joined before.
   ///
+  /// - Parameter mayHaveLeft: whether a final order also opens after they have left its circle, because they may have to pay.
   /// - Throws: `order_not_found`, `not_member`, `not_joined`.
-  package func admission(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
+  package func admission(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber, mayHaveLeft: Bool = false) async throws
+    -> OrderAdmission
+  {
     try await directory.store.readRecords { records in
-      let order = try records.requireCollaborativeOrder(tenant, id, for: phone)
-      guard let participant = try records.participant(phone, of: order) else {
+      let order = try records.requireCollaborativeOrder(tenant, id)
+      let known = try records.participant(phone, of: order)
+      if !mayHaveLeft || order.status != .finalized || known.flatMap({ order.state?.participant($0.id) }) == nil {
+        try records.requireCircle(tenant, order.circle).requireMember(phone)
+      }
+      guard let participant = known else {
         throw RecordRejection(.notJoined, "only participants of the order may do this")
       }
       return try records.admission(OrderMember(participant), order)
@@ -189,19 +157,10 @@ extension RecordTransaction {
     try select(PlacedOrder.self, "WHERE collaborative_order = $1 ORDER BY id", id).filter { $0.tenant == tenant }
   }
 
-  fileprivate func requireCollaborativeOrder(_ tenant: TenantID, _ id: String) throws -> CollaborativeOrderRecord {
+  func requireCollaborativeOrder(_ tenant: TenantID, _ id: String) throws -> CollaborativeOrderRecord {
     guard let order = try collaborativeOrder(tenant, id) else {
       throw RecordRejection(.orderNotFound, "there is no such collaborative order")
     }
-    return order
-  }
-
-  /// The order, if the customer is in its circle.
-  fileprivate func requireCollaborativeOrder(_ tenant: TenantID, _ id: String, for phone: PhoneNumber) throws
-    -> CollaborativeOrderRecord
-  {
-    let order = try requireCollaborativeOrder(tenant, id)
-    try requireCircle(tenant, order.circle).requireMember(phone)
     return order
   }
 
@@ -236,26 +195,5 @@ extension RecordTransaction {
   func admission(_ member: OrderMember, _ order: CollaborativeOrderRecord) throws -> OrderAdmission {
     OrderAdmission(
       order: order, initiator: order.isOpen ? member : try initiator(of: order) ?? member, participant: member)
-  }
-}
-
-extension TenantTurn {
-  /// Stores a circle's new order, and tells the other members.
-  ///
-  /// - Parameter admit: lets the host in.
-  func startOrder(
-    of circle: Circle, in room: RoomID, host: ParticipantID, kind: OrderType, at now: Timestamp,
-    admitting admit: (CollaborativeOrderRecord) throws -> OrderAdmission
-  ) throws -> OrderAdmission {
-    let order = CollaborativeOrderRecord(
-      id: room.name, tenant: tenant, circle: circle.id, room: room, initiatedBy: host, kind: kind, isForMembers: true,
-      isOpen: false, createdAt: now, updatedAt: now)
-    try insert(order)
-    try publish(RecordEvent(.collaborativeOrderStarted, of: order))
-    var admission = try admit(order)
-    try notifyAbsent(.invited, from: order, at: now)
-    try noteUse(of: circle, at: now)
-    admission.isNew = true
-    return admission
   }
 }

@@ -32,64 +32,13 @@ package struct CollaborativeOrders: Sendable {
     self.makeName = makeName
   }
 
-  // MARK: Coming in
-
-  /// Starts a circle's order or joins the running one.
-  ///
-  /// - Parameter isLimited: whether the member asks for it, and not the tenant.
-  /// - Throws: `RecordRejection`, `RefusalNotice`, `StoreError`.
-  package func start(
-    _ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType = .dineIn, isLimited: Bool = false
-  ) async throws -> OrderSeat {
-    func admit() async throws -> OrderAdmission {
-      try await directory.carts.startOrder(tenant, circle: circle, by: phone, kind: kind, isLimited: isLimited)
-    }
-    let admission = try await admit()
-    let source: OperationSource = isLimited ? .person : .records
-    do {
-      return try await enter(admission, from: source)
-    } catch let notice as RefusalNotice where notice.isEndOfOrder {
-      // The order has ended and the records do not know yet. After the update a new one can be started.
-      try await projector.project(admission.order.room)
-      return try await enter(try await admit(), from: source)
-    }
-  }
-
-  package func join(
-    _ tenant: TenantID, _ order: String, by phone: PhoneNumber, from source: OperationSource = .records
-  ) async throws -> OrderSeat {
-    try await enter(try await directory.carts.joinOrder(tenant, order, phone), from: source)
-  }
-
-  func enter(_ admission: OrderAdmission, from source: OperationSource) async throws -> OrderSeat {
-    if !admission.order.isOpen { try await open(admission) }
-    let view = try await ask(
-      join(admission.participant, .membership, of: admission.order, from: source), admission.order)
-    // A room accepts a join after its end, but nobody is added.
-    if let ended = RefusalNotice(endOf: view.state) { throw ended }
-    try await checkMembership(of: admission)
-    return OrderSeat(order: admission.order, participant: admission.participant, isNew: admission.isNew, view: view)
-  }
-
-  /// Removes somebody from the room who left the circle while joining.
-  private func checkMembership(of admission: OrderAdmission) async throws {
-    let (order, participant) = (admission.order, admission.participant)
-    do {
-      if let phone = participant.phone {
-        _ = try await directory.carts.admission(order.tenant, order.id, phone)
-      } else if try await directory.store.readWithOneStatement({ try $0.seats(in: order.room) })[participant.id] == nil
-      {
-        throw RecordRejection.notMember
-      }
-    } catch let rejection as RecordRejection where rejection.code == .notMember || rejection.code == .notJoined {
-      try await dismiss(participant.id, from: order.room)
-      throw rejection
-    }
-  }
+  // MARK: Opening
 
   /// Makes the order's room begin, if it has not yet.
   func open(_ admission: OrderAdmission) async throws {
-    _ = try await ask(join(admission.initiator, .initiative, of: admission.order), admission.order)
+    let (order, host) = (admission.order, admission.initiator)
+    let join = OrderCommand.Join(name: host.name, tenant: order.tenant, circle: order.circle, authority: .initiative)
+    _ = try await ask(operation(.join(join), by: host.id), order)
     try await applyOrderType(admission)
     try await directory.carts.opened(admission.order)
   }
@@ -134,15 +83,6 @@ package struct CollaborativeOrders: Sendable {
 
   /// Normally the room is opened much sooner.
   private static let patience = Duration.seconds(10)
-
-  private func join(
-    _ participant: OrderMember, _ authority: OrderCommand.JoinAuthority, of order: CollaborativeOrderRecord,
-    from source: OperationSource = .records
-  ) -> Operation<OrderCommand> {
-    let join = OrderCommand.Join(
-      name: participant.name, tenant: order.tenant, circle: order.circle, authority: authority)
-    return operation(.join(join), by: participant.id, from: source)
-  }
 
   /// An operation with an id that is not used again.
   func operation(
@@ -242,7 +182,7 @@ package struct CollaborativeOrders: Sendable {
     staff: StaffMember? = nil, if condition: Precondition = .none
   ) async throws -> Circle {
     try await removeMembers(tenant, of: circle, by: staff, if: condition) { circle, now in
-      try circle.remove(circle[phone], by: try circle.requireMember(remover), at: now)
+      try circle.remove(circle[orPending: phone], by: try circle.requireMember(remover, mayBePending: true), at: now)
       return remover == phone ? .left : .removedByNumber
     }
   }
@@ -250,7 +190,7 @@ package struct CollaborativeOrders: Sendable {
   /// Removes a customer who leaves by themselves. The owner may leave, too.
   package func leaveCircle(_ tenant: TenantID, _ circle: String, _ phone: PhoneNumber) async throws {
     try await removeMembers(tenant, of: circle) { circle, now in
-      circle.leave(try circle.requireMember(phone), at: now)
+      circle.leave(try circle.requireMember(phone, mayBePending: true), at: now)
       return .left
     }
   }
@@ -274,7 +214,7 @@ package struct CollaborativeOrders: Sendable {
 
   // MARK: The room
 
-  private func ask(
+  func ask(
     _ operation: Operation<OrderCommand>?, _ order: CollaborativeOrderRecord, reader: ParticipantID? = nil
   ) async throws -> CollaborativeOrderView {
     let (sequence, state) = try await ask(operation, order.room, reader: reader)

@@ -132,6 +132,7 @@ extension TenantTurn {
     let people = try people(of: reported, in: order)
     // Members whom an earlier version has erased were not noted.
     if reported.isForMembers { reported.redact { people[$0] == nil && !Entry.isGuest($0) } }
+    try rememberDietaryNotes(after: event, in: reported, order)
     order.become(reported)
     if known == nil { try insert(order) } else { try update(order) }
     if case .finalized = event, let now = reported.finalizedAt, try passToKitchen(order, reported, at: now) {

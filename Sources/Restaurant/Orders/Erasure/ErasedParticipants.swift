@@ -1,5 +1,5 @@
 import Billing
-import Customers
+package import Customers
 package import Ordering
 import RecordCore
 import RecordTypes
@@ -13,16 +13,19 @@ package import Store
 extension RecordTransaction {
   /// - Parameters:
   ///   - mentions: the collaborative orders that contain the number.
+  ///   - guestSeats: those that they have had as a guest of a circle.
   ///   - redaction: gets the orders that the kitchen still needs.
   /// - Returns: the placed orders that have changed.
   package func eraseParticipant(
-    _ phone: PhoneNumber, mentions: [String], with redaction: inout Redaction, at now: Timestamp
+    _ phone: PhoneNumber, mentions: [String], guestSeats: [Circle.Seat], with redaction: inout Redaction,
+    at now: Timestamp
   ) throws -> [String] {
     let tenant = redaction.tenant
-    let noted = try run(
+    var noted = try run(
       "DELETE FROM order_participants WHERE tenant = $1 AND phone = $2 RETURNING collaborative_order, participant",
       tenant, phone
     ).map { try (order: orderID(notedAs: $0["collaborative_order"]), participant: $0["participant"] as ParticipantID) }
+    noted += try guestSeats.map { (order: try orderID(notedAs: $0.room.name), participant: $0.participant) }
     // A guest has one id in all rounds of a sitting, and may have shown their link in only one.
     let seats = try noted.flatMap { seat in
       let orders = try sitting(ofRound: seat.order)?.rounds.map(\.order) ?? [seat.order]

@@ -22,6 +22,8 @@ package struct Redaction: Sendable {
   /// and by what their lines are signed with in each order or sitting.
   var ownOrders: Set<String> = []
   var signatures: [String: Set<String>] = [:]
+  /// For the orders of others that have the customer's address.
+  var removesContacts = false
 
   package init(
     tenant: TenantID, numbers: [String], pseudonym: Pseudonym, names: Set<String>,
@@ -92,7 +94,9 @@ package struct Redaction: Sendable {
       let isTheirDish = json["addedByName"] == nil && json["addedBy"].map(signed.contains) == true
       var redacted: [(key: String, value: VerbatimJSON)] = []
       for (key, value) in fields {
-        if key == "contact", isTheirOrder || value["phone"].map({ isTheirs($0) }) == true { continue }
+        if key == "contact", removesContacts || isTheirOrder || value["phone"].map({ isTheirs($0) }) == true {
+          continue
+        }
         if key == "dietaryNotes", case .object(let notes) = value {
           redacted.append((key, VerbatimJSON.object(notes.filter { !isTheirs($0.key) }).changingTexts(words)))
           continue

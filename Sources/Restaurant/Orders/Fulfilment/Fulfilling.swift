@@ -14,7 +14,11 @@ extension RecordTransaction {
     _ orders: [PlacedOrder], of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp
   ) throws -> [PlacedOrder] {
     guard let type = orders.first?.kind else { return [] }
-    let entered = try self.contact(of: state).map { try keep(placed: $0, for: type) }
+    var entered = try self.contact(of: state).map { try keep(placed: $0, for: type) }
+    if let placed = entered, state.isForMembers, let circle = try circle(of: state, in: order.room) {
+      try importProfiles(of: circle)
+      entered = try remember(placed, in: order.room, of: circle)
+    }
     let isByStaff = entered.map { $0.enteredBy == nil } ?? false
     let customer = try entered.flatMap { try self.customer(with: $0, at: now) }
     if let entered { try saveAddress(of: entered, in: order, typedAs: customer, at: now) }
@@ -94,7 +98,7 @@ extension RecordTransaction {
   private func saveAddress(
     of entered: OrderContact, in order: CollaborativeOrderRecord, typedAs typed: PhoneNumber?, at now: Timestamp
   ) throws {
-    guard let address = entered.contact.address, address.street != nil,
+    guard let address = entered.contact.address, address.street != nil, entered.addressSource == nil,
       let phone = try entered.enteredBy.map({ try phones(in: order)[$0] }) ?? typed,
       var customer = try customer(order.tenant, phone), customer.addresses.count < Customer.maxAddresses,
       !customer.addresses.contains(where: { $0.address == address })

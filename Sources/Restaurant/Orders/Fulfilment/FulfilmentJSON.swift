@@ -39,7 +39,7 @@ package struct ContactRequest: FieldValue, Equatable, Sendable {
 /// `{orderType, wantedAt?, contact?, keepsContact?}`
 package struct FulfilmentRequest: RecordRequest, Equatable {
   /// What answers have, and who asks if the server has no tokens.
-  package static let readOnlyFields: Set<String> = ["fee", "minimum", "isComplete", "participantId"]
+  package static let readOnlyFields: Set<String> = ["fee", "minimum", "isComplete", "addressSharing", "participantId"]
 
   private let type: OrderType
   private let wantedAt: Timestamp?
@@ -78,6 +78,12 @@ extension JSONWriter {
     money("minimum", shown.fulfilment.minimum, shown.currency)
     field("isComplete", shown.fulfilment.isComplete)
     field("contact", shown.contact)
+    guard let sharing = shown.sharing else { return }
+    object("addressSharing") { writer in
+      writer.field("members", sharing.members)
+      if let names = sharing.sharedWith { writer.field("sharedWith", names) }
+      writer.field("authorName", sharing.author)
+    }
   }
 
   package mutating func orderTimes(_ times: OrderTimes) {

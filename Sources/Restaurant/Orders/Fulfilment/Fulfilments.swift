@@ -13,6 +13,7 @@ package struct ShownFulfilment: Sendable {
   package let fee: Money
   package let currency: Currency
   package let contact: Contact?
+  let sharing: AddressSharing?
 }
 
 /// What a host asks for.
@@ -57,13 +58,13 @@ extension CollaborativeOrders {
       }
       let entered: OrderContact? =
         switch change.contact {
-        case .keep: try records.contact(of: state)
+        case .keep: try records.currentContact(in: room, state)
         case .replace(let contact):
           try contact.map { contact in
-            try records.add(
-              contact: OrderContact(
-                id: id, tenant: tenant, order: CollaborativeOrderRecord(room: room, state).id, enteredBy: host,
-                contact: contact, createdAt: now))
+            let new = OrderContact(
+              id: id, tenant: tenant, order: CollaborativeOrderRecord(room: room, state).id, enteredBy: host,
+              contact: contact, createdAt: now)
+            return try records.add(contact: try records.attributed(new, in: room, state))
           }
         }
       return try schedule.service.command(type, at: change.wantedAt, to: entered, listed.delivery, in: state.currency)
@@ -100,12 +101,13 @@ extension FulfilmentService {
     in room: RoomID, _ state: CollaborativeOrder, shownTo participant: ParticipantID
   ) async throws -> ShownFulfilment {
     try await directory.store.readRecords { records in
-      let entered = try records.contact(of: state)
+      let entered = try records.currentContact(in: room, state)
       var fulfilment = try records.fulfilment(in: room, state)
-      if fulfilment.contact != nil, entered == nil { fulfilment.isComplete = fulfilment.type == .dineIn }
+      if fulfilment.hasLostContact(entered) { fulfilment.isComplete = false }
       return ShownFulfilment(
         fulfilment: fulfilment, fee: state.charges.delivery.amount, currency: state.currency,
-        contact: entered?.shown(to: participant))
+        contact: entered?.shown(to: participant),
+        sharing: try records.sharing(of: entered, in: room, state, for: participant))
     }
   }
 
@@ -128,8 +130,8 @@ extension FulfilmentService {
       if state.fulfilment != nil, booking.schedule.service.hasChosenTypes {
         try booking.schedule.service.requireOffers(fulfilment.type)
       }
-      if fulfilment.type != .dineIn, fulfilment.contact != nil, try records.contact(of: state) == nil {
-        throw OrderRejection(.contactMissing, "the order's contact was erased: enter it again")
+      if fulfilment.hasLostContact(try records.currentContact(in: room, state)) {
+        throw OrderRejection(.contactMissing, "the order's contact was erased or withdrawn: enter it again")
       }
       try booking.schedule.require(booking.wantedAt, for: booking.type, at: now)
       try records.hold(booking, by: state.items.isEmpty ? "empty carts" : address)
@@ -163,6 +165,14 @@ extension ServiceSettings {
     }
     fulfilment.minimum = area.minimum.money(in: currency)
     return .setFulfilment(fulfilment, delivery: listed.replaced(by: area, in: currency))
+  }
+}
+
+extension Fulfilment {
+  /// Whether what the room counts on was erased, or was an address that its author has withdrawn.
+  fileprivate func hasLostContact(_ entered: OrderContact?) -> Bool {
+    guard type != .dineIn, contact != nil else { return false }
+    return entered.map { type == .delivery && $0.addressSource != nil && $0.contact.address == nil } ?? true
   }
 }
 

@@ -11,20 +11,27 @@ package import Store
 package struct OrderContact: Equatable, Sendable {
   let id: String
   let tenant: TenantID
-  let order: String
+  package let order: String
   /// Nil: the restaurant's staff.
   let enteredBy: ParticipantID?
   package var contact: Contact
   /// Whether its order has reached the kitchen with it.
   var isPlaced = false
   let createdAt: Timestamp
+  /// The ids of the circle's other members who may be offered its address; nil until that is known, and outside of circles.
+  var audience: [String]?
+  /// The id of another member's contact, if the address is theirs.
+  package internal(set) var addressSource: String?
+  /// Whether a link has given the seat of `enteredBy` to another browser.
+  var isHidden = false
 
   fileprivate static let mostOfOrder = 200
 }
 
 extension OrderContact: StoredRecord {
   package enum Column: Int, TableColumn {
-    case id, tenant, collaborativeOrder, enteredBy, phone, contact, isPlaced, createdAt
+    case id, tenant, collaborativeOrder, enteredBy, phone, contact, isPlaced, createdAt, audience, addressSource,
+      isHidden
   }
 
   package static let sqlTable = Table<Column>(
@@ -41,22 +48,28 @@ extension OrderContact: StoredRecord {
     case .contact: Contact(name: contact.name, address: contact.address, note: contact.note)
     case .isPlaced: isPlaced
     case .createdAt: createdAt
+    case .audience: audience
+    case .addressSource: addressSource
+    case .isHidden: isHidden
     }
   }
 
   package init(_ row: Row<Column>) throws {
     try self.init(
       id: row[.id], tenant: row[.tenant], order: row[.collaborativeOrder], enteredBy: row[.enteredBy],
-      contact: row[.contact], isPlaced: row[.isPlaced], createdAt: row[.createdAt])
+      contact: row[.contact], isPlaced: row[.isPlaced], createdAt: row[.createdAt], audience: row[.audience],
+      addressSource: row[.addressSource], isHidden: row[.isHidden] as Bool? ?? false)
     contact.phone = try row[.phone]
   }
 }
 
 extension FulfilmentService {
   /// An order's contact, if this participant has entered it.
-  package func contact(of state: CollaborativeOrder, shownTo participant: ParticipantID) async throws -> Contact? {
+  package func contact(in room: RoomID, _ state: CollaborativeOrder, shownTo participant: ParticipantID) async throws
+    -> Contact?
+  {
     guard state.fulfilment?.contact != nil else { return nil }
-    return try await directory.store.readRecords { try $0.contact(of: state)?.shown(to: participant) }
+    return try await directory.store.readRecords { try $0.currentContact(in: room, state)?.shown(to: participant) }
   }
 
   /// Deletes the contacts of orders that have ended without reaching the kitchen.
@@ -79,7 +92,10 @@ extension FulfilmentService {
 }
 
 extension OrderContact {
-  func shown(to participant: ParticipantID) -> Contact? { enteredBy == participant ? contact : nil }
+  /// The only participant who may see it.
+  var reader: ParticipantID? { isHidden ? nil : enteredBy }
+
+  func shown(to participant: ParticipantID) -> Contact? { reader == participant ? contact : nil }
 }
 
 extension RecordTransaction {
@@ -96,7 +112,8 @@ extension RecordTransaction {
   /// - Throws: `limit_exceeded`.
   func add(contact new: OrderContact) throws -> OrderContact {
     let known = try select(OrderContact.self, "WHERE collaborative_order = $1", new.order)
-    if let same = known.first(where: { ($0.contact, $0.enteredBy) == (new.contact, new.enteredBy) }) { return same }
+    let same = known.first { ($0.contact, $0.reader, $0.addressSource) == (new.contact, new.reader, new.addressSource) }
+    if let same { return same }
     guard known.count < OrderContact.mostOfOrder else {
       throw RecordRejection(.limitExceeded, "an order's contact is changed at most \(OrderContact.mostOfOrder) times")
     }
@@ -123,9 +140,12 @@ extension RecordTransaction {
 
   /// Deletes the contacts with a customer's number, and those that they have entered. A guest who has given this number
   /// is noted as the customer, so that their name is erased from that order next.
-  package func eraseContacts(of customer: Customer) throws {
+  ///
+  /// - Returns: those whose address other members have used.
+  package func eraseContacts(of customer: Customer, as pseudonym: Pseudonym) throws -> [Contact] {
     let (tenant, phone) = (customer.tenant, customer.phone)
-    for entered in try contacts(tenant, with: phone) {
+    var theirs = try contacts(tenant, with: phone)
+    for entered in theirs {
       let known = try select(KnownParticipant.self, "WHERE collaborative_order = $1", entered.order)
       guard let guest = entered.enteredBy, !known.contains(where: { $0.id == guest || $0.phone == phone }) else {
         continue
@@ -136,10 +156,10 @@ extension RecordTransaction {
           joinedAt: entered.createdAt))
     }
     for seat in try select(KnownParticipant.self, "WHERE tenant = $1 AND phone = $2", tenant, phone) {
-      try run("DELETE FROM order_contacts WHERE collaborative_order = $1 AND entered_by = $2", seat.order, seat.id)
+      theirs += try select(OrderContact.self, "WHERE collaborative_order = $1 AND entered_by = $2", seat.order, seat.id)
     }
-    for number in try contactPhones(tenant, of: phone) {
-      try run("DELETE FROM order_contacts WHERE tenant = $1 AND phone = $2", tenant, number)
-    }
+    let used = try eraseAddressCopies(of: theirs, tenant, as: pseudonym)
+    for id in Set(theirs.map(\.id)) { try run("DELETE FROM order_contacts WHERE id = $1", id) }
+    return used
   }
 }

@@ -1,4 +1,4 @@
-import Customers
+package import Customers
 package import Ordering
 import RecordCore
 import RecordTypes
@@ -51,11 +51,12 @@ package struct GuestAccess: Sendable {
   ///
   /// - Parameters:
   ///   - name: if given they join at once, which orders of a circle require.
+  ///   - customer: the one whose link the browser has.
   ///   - refusesNewParty: whether a table's code only admits to its running order or sitting.
   /// - Throws: `invitation_not_found`, `invitation_ended`, `limit_exceeded`, `no_guests`, `table_closed`,
   ///   `RefusalNotice`.
   package func enter(
-    _ code: String, key: String, name: String?, refusesNewParty: Bool = false
+    _ code: String, key: String, name: String?, customer: Customer? = nil, refusesNewParty: Bool = false
   ) async throws -> (entry: Entry, invitation: Invitation) {
     if let name { try TextRule.name.require(name, "name") }
     let (invitation, last, ownRule) = try await directory.invitations.get(withCode: code)
@@ -66,28 +67,41 @@ package struct GuestAccess: Sendable {
     }
     guard let room else { throw RecordRejection(.invitationNotFound, "this invitation leads to no order") }
     let order = try await order(in: room)
-    let entry = try await entry(invitation.tenant, to: room, with: order, key: key)
+    let visitor = Visitor(tenant: invitation.tenant, key: key, customer: customer)
+    let (entry, circle) = try await entry(of: visitor, to: room, with: order, isJoining: name != nil)
     if order?.refuses(entry.participant, admittedAt: invitation.createdAt) == true { throw RefusalNotice.removed }
     try await directory.invitations.count(entry, for: invitation)
-    if let name { try await join(entry, called: name, key: key) }
+    guard let name else { return (entry, invitation) }
+    if let circle, order?.status.isTerminal == false {
+      let request = CircleOrderRequest(
+        tenant: entry.tenant, caller: .visitor(visitor, ownRule ?? rule), target: .room(room, circle: circle),
+        name: name)
+      _ = try await orders.enter(request)
+    } else {
+      let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
+      _ = try await orders.ask(orders.operation(.join(join), by: entry.participant, from: .person), room)
+    }
     return (entry, invitation)
   }
 
   /// A browser's place in a room. A circle's member is the same person on all their devices.
-  private func entry(_ tenant: TenantID, to room: RoomID, with order: CollaborativeOrder?, key: String) async throws
-    -> Entry
+  ///
+  /// - Parameter isJoining: whether an order of guests is worth a look for its circle, too.
+  /// - Returns: also the order's circle, if the visitor is its member.
+  private func entry(of visitor: Visitor, to room: RoomID, with order: CollaborativeOrder?, isJoining: Bool = false)
+    async throws -> (entry: Entry, circle: String?)
   {
-    var entry = try await directory.sittings.entry(tenant, to: room, key: key)
-    guard let order, order.isForMembers else { return entry }
-    let browser = Visitor(tenant: tenant, key: key).browser
-    let seated: ParticipantID? = try await directory.store.readRecords { records in
-      guard let circle = try records.circle(tenant, order.circle), let member = circle[browser: browser] else {
-        return nil
+    let entry = try await directory.sittings.entry(visitor.tenant, to: room, key: visitor.key)
+    guard let order, order.isForMembers || isJoining && room.table == nil else { return (entry, nil) }
+    return try await directory.store.readRecords { records in
+      guard let circle = try records.circle(of: order, in: room), let member = circle[visitor], !member.isPending else {
+        return (entry, nil)
       }
-      return try records.participant(member, of: circle, in: room)
+      var seated = entry
+      seated.member = member.id
+      seated.participant = try records.participant(member, of: circle, in: room) ?? entry.participant
+      return (seated, circle.id)
     }
-    entry.participant = seated ?? entry.participant
-    return entry
   }
 
   func requireGuests(at tenant: TenantID) async throws { try await rule(of: tenant).requireGuests() }
@@ -101,36 +115,33 @@ package struct GuestAccess: Sendable {
   /// Lets a participant return to an order, even if the invitation has expired.
   ///
   /// - Throws: `not_joined`.
-  package func comeBack(to room: RoomID, key: String) async throws -> Entry {
+  package func comeBack(to room: RoomID, key: String, customer: Customer? = nil) async throws -> Entry {
     let found = try await order(in: room)
     if let entry = try await comeBack(toSittingOf: room, found, key: key) { return entry }
-    guard let order = found else {
+    guard let order = found != nil ? found : try await unpaidOrder(in: room) else {
       throw RecordRejection(.orderNotFound, "nobody has started an order in this room")
     }
-    let entry = try await entry(order.tenant, to: room, with: order, key: key)
+    let entry = try await entry(of: Visitor(tenant: order.tenant, key: key, customer: customer), to: room, with: order)
+      .entry
     guard order.participants.contains(where: { $0.id == entry.participant }) else {
       throw RecordRejection(.notJoined, "this browser does not take part in the order")
     }
     return entry
   }
 
+  /// A bill outlives its room.
+  private func unpaidOrder(in room: RoomID) async throws -> CollaborativeOrder? {
+    try await directory.store.readRecords { records in
+      try records.first(
+        CollaborativeOrder.self,
+        "SELECT state FROM collaborative_orders WHERE id = $1 AND (SELECT status FROM bills WHERE id = $1) = 'open'",
+        records.orderID(notedAs: room.name))
+    }
+  }
+
   /// - Returns: nil if nobody has joined yet.
   package func order(in room: RoomID) async throws -> CollaborativeOrder? {
     try await orders.ask(nil, room).state
-  }
-
-  private func join(_ entry: Entry, called name: String, key: String) async throws {
-    let join = OrderCommand.Join(name: name, tenant: entry.tenant, authority: .membership)
-    let operation = orders.operation(.join(join), by: entry.participant, from: .person)
-    guard let order = try await orders.ask(operation, entry.room).state, order.isForMembers else { return }
-    // A member who comes by the order's link must leave it with the circle, too.
-    let browser = Visitor(tenant: entry.tenant, key: key).browser
-    try await directory.write(entry.tenant) { records in
-      guard let circle = try records.circle(entry.tenant, order.circle), let member = circle[browser: browser] else {
-        return
-      }
-      try records.seat(member, of: circle, at: entry)
-    }
   }
 }
 

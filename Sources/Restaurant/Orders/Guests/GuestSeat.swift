@@ -59,7 +59,7 @@ extension CollaborativeOrders {
   ) async throws -> CollaborativeOrderView {
     let join = OrderCommand.Join(
       name: name, tenant: seat.tenant, circle: known?.state.circle ?? seat.room.name, authority: seat.authority)
-    let joined = try await ask(operation(.join(join), by: seat.participant), from: seat)
+    let joined = try await ask(operation(.join(join), by: seat.participant), inOrderOf: seat.room)
     guard known == nil, joined.state.initiatedBy == seat.participant else { return joined }
     return try await itemize(from: seat)
   }
@@ -84,15 +84,15 @@ extension CollaborativeOrders {
     _ command: OrderCommand, from seat: GuestSeat, operation: String
   ) async throws -> CollaborativeOrderView {
     let id = OperationSource.request.id(operation, by: seat.participant)
-    let view = try await ask(Operation(id: id, after: nil, command: command), from: seat)
+    let view = try await ask(Operation(id: id, after: nil, command: command), inOrderOf: seat.room)
     if view.state.status.isTerminal { try await update(seat.room) }
     return view
   }
 
-  private func ask(_ operation: Operation<OrderCommand>, from seat: GuestSeat) async throws -> CollaborativeOrderView {
-    let (sequence, state) = try await ask(operation, seat.room)
+  func ask(_ operation: Operation<OrderCommand>?, inOrderOf room: RoomID) async throws -> CollaborativeOrderView {
+    let (sequence, state) = try await ask(operation, room)
     guard let state else { throw RecordRejection(.orderNotFound, "the order has not begun") }
-    return CollaborativeOrderView(in: seat.room, state, at: sequence)
+    return CollaborativeOrderView(in: room, state, at: sequence)
   }
 }
 

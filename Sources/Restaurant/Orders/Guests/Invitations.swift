@@ -12,6 +12,8 @@ package struct Entry: Equatable, Sendable {
   package let room: RoomID
   /// The id in the room, the same for each visit of the same browser.
   package internal(set) var participant: ParticipantID
+  /// Their id in the order's circle, if they are known to be a member.
+  package internal(set) var member: String?
 
   /// - Parameter key: a secret of the guest's browser.
   package init(tenant: TenantID, room: RoomID, key: String) {

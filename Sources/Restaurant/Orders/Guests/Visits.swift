@@ -43,8 +43,8 @@ package struct Visits: Sendable {
 
   /// Saves the people of an order as a circle, or renames it. Who has left it is a member again.
   ///
-  /// - Throws: `order_not_found`, `invalid_field`, `circle_closed`, `not_member` for somebody who was removed.
-  package func saveCircle(_ entry: Entry, name: String) async throws -> Visit {
+  /// - Throws: `order_not_found`, `invalid_field`, `circle_closed`, `too_many_circles`, `not_member` for somebody who was removed.
+  package func saveCircle(_ entry: Entry, name: String, by visitor: Visitor) async throws -> Visit {
     try TextRule.name.require(name, "name")
     _ = try await visit(entry)
     return try await directory.writeNow(entry.tenant) { records, now in
@@ -57,6 +57,7 @@ package struct Visits: Sendable {
         preconditionFailure("a group without the one who saves it")
       }
       try circle.requireActive()
+      if present == nil { try directory.use(.circle, by: visitor, in: records, at: now) }
       if circle[origin: entry.participant] == nil {
         guard hasLeft else { throw RecordRejection.notMember }
         let seat = Circle.Seat(room: entry.room, participant: entry.participant)
@@ -70,7 +71,7 @@ package struct Visits: Sendable {
     }
   }
 
-  /// The circle ends with its last member. Doing it again changes nothing.
+  /// They stay in a running order. The circle ends with its last member. Doing it again changes nothing.
   ///
   /// - Throws: `order_not_found`.
   package func leaveCircle(_ entry: Entry) async throws {
@@ -87,7 +88,7 @@ package struct Visits: Sendable {
     guard let circle else { return }
     try await orders.removeMembers(entry.tenant, of: circle) { circle, now in
       if let member = circle[origin: entry.participant] { circle.leave(member, at: now) }
-      return .left
+      return .leftSavedGroup
     }
   }
 
@@ -118,12 +119,32 @@ package struct Visits: Sendable {
     let next = try await guests.enter(invitation.code, key: visitor.key, name: nil).entry
     // Joined here, so that whoever has started the order is its host, however slow their page is.
     if let id = visit.circle?.id {
-      _ = try await OwnCircles(guests).order(with: id, by: visitor)
+      let caller = CircleOrderRequest.Caller.visitor(visitor, try await guests.rule(of: next.tenant))
+      _ = try await orders.enter(
+        CircleOrderRequest(tenant: next.tenant, caller: caller, target: .room(next.room, circle: id)))
     } else {
-      let join = OrderCommand.Join(name: visit.guest.name, tenant: next.tenant, circle: next.room.name)
-      _ = try await orders.ask(orders.operation(.join(join), by: next.participant), next.room)
+      try await join(next, after: visit)
     }
     return (next, invitation, isNew)
+  }
+
+  /// For people who were not saved as a circle. They bring the dietary note of the earlier order, or of its circle.
+  private func join(_ next: Entry, after visit: Visit) async throws {
+    let isNew = try await guests.order(in: next.room)?.participant(next.participant) == nil
+    let join = OrderCommand.Join(name: visit.guest.name, tenant: next.tenant, circle: next.room.name)
+    _ = try await orders.ask(orders.operation(.join(join), by: next.participant), next.room)
+    guard isNew else { return }
+    let (earlier, room) = (visit.receipt.state, visit.receipt.record.room)
+    let note = try await directory.write(next.tenant) { records in
+      guard let circle = try records.circle(of: earlier, in: room),
+        let member = try records.members(of: circle, in: room)[visit.participant]
+      else { return earlier.dietaryNotes[visit.participant] ?? "" }
+      try records.importProfiles(of: circle)
+      return try records.dietaryNote(of: member, in: circle)
+    }
+    if !note.isEmpty {
+      _ = try await orders.ask(orders.operation(.setDietaryNote(note), by: next.participant), next.room)
+    }
   }
 
   private func runningOrder(of visit: Visit) async throws -> Invitation? {

@@ -61,9 +61,7 @@ extension RecordTransaction {
   func notifyAbsent(_ kind: NoticeKind, from order: CollaborativeOrderRecord, at now: Timestamp) throws {
     let (customers, guests) = try (Set(participants(of: order).map(\.phone)), Set(seats(in: order.room).values))
     let circle = try requireCircle(order.tenant, order.circle)
-    let absent = circle.members.filter { member in
-      !guests.contains(member.id) && (member.phone.map { !customers.contains($0) } ?? (member.status == .accepted))
-    }
+    let absent = circle.activeMembers.filter { !guests.contains($0.id) && $0.phone.map(customers.contains) != true }
     try notify(kind, of: circle, order: order.id, to: absent, at: now)
   }
 

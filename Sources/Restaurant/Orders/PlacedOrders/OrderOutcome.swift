@@ -65,7 +65,7 @@ extension RecordTransaction {
     return OrderOutcome(
       status: isCancelled ? .cancelled : placed.isEmpty ? .waiting : .placed,
       reason: isCancelled ? order.reason ?? placed.lastReason : nil, cart: state, placed: placed,
-      enteredBy: try contact(of: state)?.enteredBy)
+      enteredBy: try contact(of: state)?.reader)
   }
 
   /// Why an order was cancelled.

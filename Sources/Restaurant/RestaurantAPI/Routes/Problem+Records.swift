@@ -66,6 +66,7 @@ extension Problem {
       case .tooManyOrders, .tooManyCircles, .tooManyInvitations, .tooManyRecordings: 409
       case .typeNotOffered, .outsideArea, .timeUnavailable, .timeFull, .restaurantClosed, .ordersPaused: 409
       case .tableClosed, .tableOccupied, .splitFixed, .sittingEnded, .upgradePending, .alreadyMember, .noMessages: 409
+      case .mergeRequired: 409
       case .providerUnavailable: 503
       case .notAPicture, .unsupportedPicture, .damagedPicture, .tooManyPixels: 422
       case .pictureTooLarge: 413

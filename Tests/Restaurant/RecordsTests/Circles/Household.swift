@@ -74,6 +74,10 @@ struct Household {
     try #require(try await guests.order(in: place.room))
   }
 
+  func contact(at place: CirclePlace) async throws -> Contact? {
+    try await scene.node.directory.fulfilment.contact(in: place.room, state(at: place), shownTo: place.participant)
+  }
+
   /// The host adds a dish and places the order.
   func place(_ host: CirclePlace) async throws {
     try await act(.addItem(.init(dishName: "Dal", dishType: .veg, quantity: 1, price: 120)), at: host)
@@ -102,7 +106,28 @@ extension CircleService {
     -> Circle
   {
     try await change(tenant, id) { circle, now, _ in
-      try circle.remove(circle[phone], by: try circle.requireMember(remover), at: now)
+      try circle.remove(circle[orPending: phone], by: try circle.requireMember(remover), at: now)
     }
+  }
+}
+
+/// For tests without rooms.
+extension CartService {
+  func startOrder(_ tenant: TenantID, circle: String, by phone: PhoneNumber, kind: OrderType) async throws
+    -> OrderAdmission
+  {
+    try await admit(tenant, phone, to: .circle(circle, kind))
+  }
+
+  func joinOrder(_ tenant: TenantID, _ id: String, _ phone: PhoneNumber) async throws -> OrderAdmission {
+    try await admit(tenant, phone, to: .order(id))
+  }
+
+  private func admit(_ tenant: TenantID, _ phone: PhoneNumber, to target: CircleOrderRequest.Target) async throws
+    -> OrderAdmission
+  {
+    let admission = try await admit(
+      CircleOrderRequest(tenant: tenant, caller: .customer(phone, .tenant), target: target), mayStart: true)
+    return try #require(admission?.order)
   }
 }

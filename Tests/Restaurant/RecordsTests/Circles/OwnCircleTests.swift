@@ -73,7 +73,9 @@ struct OwnCircleTests {
         let next = try await home.own.order(with: id, by: home[name])
         let state = try await home.state(at: next)
         #expect(state.split == .equal && state.fulfilment?.type == .delivery)
-        #expect(try await scene.node.directory.fulfilment.contact(of: state, shownTo: next.participant) == expected)
+        #expect(
+          try await scene.node.directory.fulfilment.contact(in: next.room, state, shownTo: next.participant) == expected
+        )
         #expect(state.dietaryNotes == (name == "Ravi" ? [next.participant: "no peanuts"] : [:]))
         try await home.act(.cancel, at: next)
       }
@@ -235,7 +237,7 @@ struct OwnCircleTests {
       let stored = try #require(sealed.flatMap { Base64URL.bytes(of: $0[...]) })
       #expect(!String(decoding: stored, as: UTF8.self).contains("peanuts"))
       let typed = DeviceCode(typed: " \(code.text.prefix(5))-\(code.text.dropFirst(5).lowercased())")
-      #expect(try await home.own.redeem(typed, by: home["tablet"]) == "no peanuts")
+      #expect(try await home.own.redeem(typed, by: home["tablet"]).data == "no peanuts")
       #expect(try await refusal { _ = try await home.own.redeem(code, by: home["Mallory"]) } == .codeNotFound)
       #expect(try await home.own.order(with: id, by: home["tablet"]).participant == first.participant)
       #expect(
@@ -258,7 +260,7 @@ struct OwnCircleTests {
   }
 
   @Test(
-    "a link for a new phone puts the lost one out, and gives no order with that member's number",
+    "a link for a new phone puts the lost one out, and gives no contact that this member has entered",
     arguments: Engine.allCases)
   func lostPhone(engine: Engine) async throws {
     try await withNotices(engine) { scene in
@@ -286,9 +288,9 @@ struct OwnCircleTests {
       _ = try await home.own.join(by: code, as: home["new phone"], called: "Ravi")
       #expect(
         try await home.own.place(in: joined.room, of: id, for: home["new phone"]).participant == joined.participant)
-      #expect(
-        try await refusal { _ = try await home.own.place(in: hosted.room, of: id, for: home["new phone"]) }
-          == .notJoined)
+      let again = try await home.own.place(in: hosted.room, of: id, for: home["new phone"])
+      let outcome = try await scene.node.orders.outcome(in: again.room, home.state(at: again), for: again.participant)
+      #expect(try await home.contact(at: again) == nil && outcome?.placed.map(\.contact) == [nil])
       #expect(try await home.state(at: running).participants.map(\.name) == ["Asha"])
       _ = try await home.own.order(with: id, by: home["new phone"])
       #expect(
@@ -350,7 +352,7 @@ struct OwnCircleTests {
       try await home.own.forget(home["Ravi"])
       let next = try await home.own.order(with: id, by: home["Asha"])
       let contact = try await scene.node.directory.fulfilment.contact(
-        of: home.state(at: next), shownTo: next.participant)
+        in: next.room, home.state(at: next), shownTo: next.participant)
       #expect(contact == Contact(name: "Asha"))
     }
   }

@@ -41,7 +41,7 @@ struct Dinner {
 
   func placeAndSave() async throws {
     try await act(.finalize(), by: entry("Asha"))
-    _ = try await visits.saveCircle(entry("Asha"), name: "Family")
+    _ = try await visits.saveCircle(entry("Asha"), name: "Family", by: anyVisitor)
   }
 
   func next(_ name: String) async throws -> (entry: Entry, invitation: Invitation, isNew: Bool) {
@@ -52,6 +52,9 @@ struct Dinner {
     try await scene.node.store.readRecords { try $0.run("SELECT name FROM guest_circles").count }
   }
 }
+
+/// Only for quotas.
+private let anyVisitor = Visitor(tenant: "t", key: "the secret of any browser")
 
 @Suite("Guests who come back", .timeLimit(.minutes(10)))
 struct VisitTests {
@@ -70,7 +73,9 @@ struct VisitTests {
 
       let stranger = family.entry("a stranger")
       let refusals = [
-        try await DirectoryHarness.refusal { _ = try await family.visits.saveCircle(stranger, name: "Mine") },
+        try await DirectoryHarness.refusal {
+          _ = try await family.visits.saveCircle(stranger, name: "Mine", by: anyVisitor)
+        },
         try await DirectoryHarness.refusal { try await family.visits.leaveCircle(stranger) },
         try await DirectoryHarness.refusal { _ = try await family.next("a stranger") },
       ]
@@ -149,13 +154,13 @@ struct VisitTests {
       #expect(try await family.next("Asha").entry.room == new.room && new.isNew)
 
       // Who has left may come back by the old route; who was removed may not.
-      _ = try await family.visits.saveCircle(family.entry("Nani"), name: "Ours")
+      _ = try await family.visits.saveCircle(family.entry("Nani"), name: "Ours", by: anyVisitor)
       try await home.own.remove(try await home.member("Ravi", of: circle.id).id, from: circle.id, by: home["Asha"])
       #expect(try await home.names(in: circle.id) == ["Asha", "Nani"])
       #expect(try await home.state(at: new).participants.map(\.name) == ["Asha"])
       let refusals = [
         try await DirectoryHarness.refusal {
-          _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Mine")
+          _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Mine", by: anyVisitor)
         },
         try await DirectoryHarness.refusal { _ = try await family.next("Ravi") },
       ]
@@ -201,7 +206,7 @@ struct VisitTests {
         try await family.visits.leaveCircle(family.entry(name))
         counts.append(try await family.storedCircles())
       }
-      _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Again")
+      _ = try await family.visits.saveCircle(family.entry("Ravi"), name: "Again", by: anyVisitor)
       for days in [364, 2] {
         scene.clock.advance(by: .seconds(days * 24 * 3600))
         try await scene.node.directory.carts.deleteSavedGroups()

@@ -50,7 +50,7 @@ struct FulfilmentTests {
     #expect(try await scene.choose(.delivery, at: "19:30", in: room).contact == contact)
     let state = try await scene.state(room)
     #expect(try await scene.directory.fulfilment.get(in: room, state, shownTo: brother).contact == nil)
-    #expect(try await scene.directory.fulfilment.contact(of: state, shownTo: brother) == nil)
+    #expect(try await scene.directory.fulfilment.contact(in: room, state, shownTo: brother) == nil)
     #expect(try await scene.tables(with: "Lake Road") == ["order_contacts"])
     #expect(try await scene.hold(room) == Scene.time("19:30"))
 
@@ -63,7 +63,7 @@ struct FulfilmentTests {
     #expect(placed.map(\.orderer) == (orders == .group ? [.customer(meera)] : [.customer(meera), .unknown]))
     let customer = try await scene.directory.customers.get("t", meera)
     #expect(customer.name == "Meera" && customer.addresses == [] && !customer.isVerified)
-    #expect(try await scene.directory.fulfilment.contact(of: state, shownTo: Scene.host) == contact)
+    #expect(try await scene.directory.fulfilment.contact(in: room, state, shownTo: Scene.host) == contact)
     #expect(try await Scene.refusal { try await scene.choose(.takeaway, in: room) } == "order_ended")
     await scene.node.stop()
   }

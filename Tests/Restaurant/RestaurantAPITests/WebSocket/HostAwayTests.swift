@@ -133,7 +133,8 @@ struct HostAwayTests {
       _ = try await server.directory.customers.upsert("t", asha, CustomerChange(name: "Asha"))
       let circle = try await server.directory.circles.create("t", name: "Home", kind: .family, owner: asha).id
       _ = try await server.directory.circles.invite("t", circle, ravi, name: "Ravi", by: asha)
-      let seat = try await server.orders.start("t", circle: circle, by: asha, isLimited: owner == .ownLink)
+      let seat = try await server.orders.start(
+        "t", circle: circle, by: asha, via: owner == .ownLink ? .ownLink : .tenant)
       let guestID = try await server.orders.join("t", seat.order.id, by: ravi).participant.id.value
       _ = try await server.orders.perform("t", seat.order.id, .lock, by: asha, operation: "lock")
       let path = "\(RoomClient.path)\(seat.order.room)?v=2"

@@ -9,13 +9,12 @@ import Testing
 @Suite("The way back from an upgrade", .timeLimit(.minutes(10)))
 struct RollbackTests {
   private static let asOfTheLastRelease = [
-    "DROP TABLE circle_guests", "DROP TABLE circle_browsers", "DROP TABLE circle_seats",
-    "DROP TABLE circle_invitations", "DROP TABLE device_codes", "DROP INDEX circles_by_creation",
-    "DROP INDEX circles_by_use", "ALTER TABLE circles DROP COLUMN saved_from",
-    "ALTER TABLE circles DROP COLUMN closed_at", "ALTER TABLE circles DROP COLUMN used_at",
-    "ALTER TABLE circle_members DROP COLUMN id", "ALTER TABLE orders DROP COLUMN round_number",
-    "DROP TABLE feature_levels", "UPDATE meta SET value = '33' WHERE key = 'records_version'",
-    "UPDATE meta SET value = '4' WHERE key = 'feature_level'",
+    "DROP INDEX order_contacts_by_source", "ALTER TABLE circles DROP COLUMN profiles_until",
+    "ALTER TABLE circle_members DROP COLUMN needs_acceptance", "ALTER TABLE circle_members DROP COLUMN invited_as",
+    "ALTER TABLE circle_members DROP COLUMN profile", "ALTER TABLE circle_guests DROP COLUMN profile",
+    "ALTER TABLE order_contacts DROP COLUMN audience", "ALTER TABLE order_contacts DROP COLUMN address_source",
+    "ALTER TABLE order_contacts DROP COLUMN is_hidden", "UPDATE meta SET value = '36' WHERE key = 'records_version'",
+    "UPDATE meta SET value = '5' WHERE key = 'feature_level'",
   ]
 
   /// Runs a server until it has logged this text.
@@ -33,7 +32,7 @@ struct RollbackTests {
     return result.output + result.errors
   }
 
-  @Test("while the level is held, a migrated store looks to 0.4.0 like its own")
+  @Test("while the level is held, a migrated store looks to 0.5.0 like its own")
   func hold() async throws {
     try await withPrograms { directory async throws in
       let file = directory.file("rooms.sqlite")
@@ -46,15 +45,15 @@ struct RollbackTests {
       try await serve(file)
       for sql in Self.asOfTheLastRelease { _ = try RawDatabase(file).query(sql) }
 
-      #expect(try await store(file, "hold").contains("feature level 4 is held"))
-      #expect(try await store(file, "migrate", "--dry-run").contains("migration 34"))
+      #expect(try await store(file, "hold").contains("feature level 5 is held"))
+      #expect(try await store(file, "migrate", "--dry-run").contains("migration 37"))
       try await serve(file, until: "the feature level is held")
-      #expect(try versions() == ["4", "33"])
+      #expect(try versions() == ["5", "36"])
       #expect(try await store(file, "migrate").contains("no migration is due"))
 
-      #expect(try await store(file, "finalize").contains("feature level 4 is not held"))
+      #expect(try await store(file, "finalize").contains("feature level 5 is not held"))
       try await serve(file, until: "the upgrade is complete")
-      #expect(try await store(file, "finalize").contains("feature level 5 since 20"))
+      #expect(try await store(file, "finalize").contains("feature level 6 since 20"))
     }
   }
 

@@ -48,6 +48,7 @@ struct GuestRoutes: Sendable {
       let url = try await urls.url(of: entry.room, entry.participant, tenant: entry.tenant, asked: request)
       return .object { writer in
         writer.place(entry.tenant, entry.room, entry.participant, url)
+        writer.field("memberId", entry.member)
         if let invitation {
           writer.object("invitation") { $0.invitation(invitation, at: urls.link(to: invitation, asked: request)) }
         }
@@ -62,7 +63,8 @@ struct GuestRoutes: Sendable {
   ) async throws -> (entry: Entry, invitation: Invitation?) {
     switch asked.way {
     case .invitation(let code):
-      let found = try await guests.enter(code, key: asked.key, name: asked.name, refusesNewParty: isOverloaded)
+      let found = try await guests.enter(
+        code, key: asked.key, name: asked.name, customer: customer, refusesNewParty: isOverloaded)
       return (found.entry, found.invitation)
     case .tenant(let tenant):
       let begun = try await guests.begin(
@@ -72,7 +74,7 @@ struct GuestRoutes: Sendable {
       return (begun.entry, begun.invitation)
     case .room(let name):
       guard let room = RoomID(name) else { throw Problem.misnamedRoom }
-      return (try await guests.comeBack(to: room, key: asked.key), nil)
+      return (try await guests.comeBack(to: room, key: asked.key, customer: customer), nil)
     }
   }
 

@@ -40,6 +40,7 @@ struct OwnCircleRoutes: Sendable {
     let restaurant = router.group("v1/restaurants/{tenant}")
     members(restaurant.group("circles"))
     orders(restaurant.group("circles/{circle}"))
+    address(restaurant.group("circles/{circle}/address"))
     invitations(restaurant)
     device(restaurant)
   }
@@ -89,6 +90,22 @@ struct OwnCircleRoutes: Sendable {
     }
   }
 
+  private func address(_ router: RouteGroup) {
+    asVisitor(.get, "", router) { call in
+      let address = try await own.address(in: call.circle, of: call.visitor)
+      return .object { $0.address(own: address) }
+    }
+    asVisitor(.put, "", router) { call in
+      let address = try await own.address(
+        in: call.circle, of: call.visitor, sharingWith: try AddressSharingRequest(call.body).audience)
+      return .object { $0.address(own: address) }
+    }
+    asVisitor(.delete, "", router) { call in
+      try await own.deleteAddress(in: call.circle, of: call.visitor)
+      return Response(status: .noContent)
+    }
+  }
+
   private func invitations(_ router: RouteGroup) {
     asVisitor(.post, "circles/{circle}/invitations", router) { call in
       let request = try CircleInvitationRequest(call.body.isEmpty ? Array("{}".utf8) : call.body)
@@ -114,12 +131,14 @@ struct OwnCircleRoutes: Sendable {
       return Response(status: .noContent)
     }
     asVisitor(.post, "circle-invitations/preview", router) { call in
-      let preview = try await circles.preview(try CodeRequest(call.body).code, for: call.visitor)
-      return .object { $0.invitation(preview, seenBy: call.visitor) }
+      let request = try CodeRequest(call.body)
+      let preview = try await circles.preview(request.code, for: call.visitor)
+      return .object { $0.invitation(preview, seenBy: call.visitor, called: request.memberName) }
     }
     asVisitor(.post, "circle-invitations/accept", router) { call in
       let request = try CodeRequest(call.body)
-      return try await response(own.join(by: request.code, as: call.visitor, called: request.memberName), call)
+      return try await response(
+        own.join(by: request.code, as: call.visitor, called: request.memberName, merge: request.merge), call)
     }
   }
 
@@ -152,8 +171,12 @@ struct OwnCircleRoutes: Sendable {
       }
     }
     asVisitor(.post, "device-codes/redeem", router) { call in
-      let data = try await own.redeem(DeviceCode(typed: try CodeRequest(call.body).code), by: call.visitor)
-      return .object { $0.field("data", data) }
+      let request = try CodeRequest(call.body)
+      let (data, count) = try await own.redeem(DeviceCode(typed: request.code), by: call.visitor, merge: request.merge)
+      return .object { writer in
+        writer.field("data", data)
+        writer.field("circleCount", count)
+      }
     }
     asVisitor(.post, "customer-links", router) { call in
       let phone = try await services.phone(try NumberRequest(call.body).phone, "phone", in: call.record)
@@ -173,6 +196,7 @@ struct OwnCircleRoutes: Sendable {
     return .object { writer in
       writer.place(tenant, place.room, place.participant, url)
       writer.field("circleName", place.circle.name)
+      writer.field("memberId", place.circle[call.visitor]?.id)
       if place.isNew { writer.field("isNew", true) }
     }
   }

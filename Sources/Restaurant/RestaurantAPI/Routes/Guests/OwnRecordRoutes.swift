@@ -36,7 +36,8 @@ struct OwnRecordRoutes: Sendable {
       return .list("orders", page) { $0.order($1) }
     }
     asCustomer(.get, "collaborative-orders/{order}", router) { call, phone in
-      let admission = try await directory.carts.admission(call.tenant, call.parameter("order"), phone)
+      let admission = try await directory.carts.admission(
+        call.tenant, call.parameter("order"), phone, mayHaveLeft: true)
       return try await place(admission.order, admission.participant, call.request)
     }
     circles(router.group("circles"))
@@ -45,7 +46,7 @@ struct OwnRecordRoutes: Sendable {
   private func circles(_ router: RouteGroup) {
     asCustomer(.get, "", router) { call, phone in
       let page = try await directory.circles.list(
-        call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken())
+        call.tenant, of: phone, size: try call.pageSize(), after: try call.pageToken(), includingPending: true)
       return .list("circles", page) { $0.circle($1, seenBy: phone) }
     }
     asCustomer(.post, "", router) { call, phone in
@@ -72,7 +73,7 @@ struct OwnRecordRoutes: Sendable {
     }
     asCustomer(.post, "{circle}/order", router) { call, phone in
       let seat = try await services.orders.start(
-        call.tenant, circle: call.parameter("circle"), by: phone, isLimited: true)
+        call.tenant, circle: call.parameter("circle"), by: phone, via: .ownLink)
       return try await place(seat.order, seat.participant, call.request, isNew: seat.isNew)
     }
   }

@@ -15,6 +15,7 @@ struct VisitRoutes: Sendable {
   let authority: Authority
   /// Nil: no limit.
   let starts: OrderStarts?
+  let knowsAddresses: Bool
 
   func add(to router: Router<GatewayContext>) {
     let all = router.group("v1/restaurants/{tenant}/visits")
@@ -30,8 +31,10 @@ struct VisitRoutes: Sendable {
 
   private func circle(_ router: RouteGroup) {
     router.answerGuest(.put, "circle", authority) { request, context, body in
-      let entry = try await entry(request, context)
-      let visit = try await visits.saveCircle(entry, name: try NameRequest(body).name)
+      let (entry, browser) = (try await entry(request, context), try Browser(request, context))
+      let visitor = Visitor(
+        tenant: browser.tenant, key: browser.key, address: knowsAddresses ? context.rateLimitKey : nil)
+      let visit = try await visits.saveCircle(entry, name: try NameRequest(body).name, by: visitor)
       return .object { $0.visit(visit) }
     }
     router.answerGuest(.delete, "circle", authority) { request, context, _ in

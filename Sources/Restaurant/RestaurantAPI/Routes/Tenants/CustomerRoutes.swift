@@ -78,7 +78,11 @@ struct CustomerRoutes: Sendable {
       return .object { writer in
         writer.field("exportedAt", export.exportedAt.millis)
         writer.object("customer") { $0.customer(export.customer) }
-        writer.objects("circles", export.circles) { $0.membership($1.member, in: $1.circle) }
+        writer.objects("circles", export.circles) { writer, membership in
+          writer.membership(membership.member, in: membership.circle)
+          writer.field("dietaryNote", membership.dietaryNote)
+          writer.field("address", membership.address)
+        }
         writer.objects("orders", export.orders) { writer, order in writer.order(order) }
         writer.field("contacts", export.contacts)
       }

@@ -38,7 +38,10 @@ struct TenantAPI: Sendable {
     own.add(to: router.group("v1/me"))
     let notices = NoticeRoutes(notices: services.notices, rooms: rooms, own: own)
     notices.add(to: router)
-    VisitRoutes(visits: Visits(guests), notices: notices, authority: authority, starts: starts).add(to: router)
+    VisitRoutes(
+      visits: Visits(guests), notices: notices, authority: authority, starts: starts,
+      knowsAddresses: rooms.urls.settings.knowsAddresses
+    ).add(to: router)
     OwnCircleRoutes(services: services, rooms: rooms, notices: notices, starts: starts).add(to: router)
     GuestPaymentRoutes(payments: payments, orders: services.orders, rooms: rooms).add(to: router)
     FulfilmentRoutes(services: services, rooms: rooms).add(to: router, tenant: tenant)
