@@ -37,6 +37,8 @@ package struct GatewaySettings: Sendable {
   package var maxTurnedAway = 64
   /// Bytes that may wait for a client. Beyond that it gets no changes, but one full state when it has caught up.
   package var outboxBytes = 256 * 1024
+  /// Bytes of all `UnsentResponses` together. Less aborts the downloads of slow clients sooner.
+  package var unsentResponseBytes = 64 << 20
   /// Changes that may wait for a resuming client while its missed ones are read. Beyond that it gets the full state.
   package var resumeBacklog = 1000
   /// Operations of a client that may be without an answer, in a cluster; more are refused as `overloaded`. As many as a

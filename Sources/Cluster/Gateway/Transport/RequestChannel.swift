@@ -19,6 +19,7 @@ final class RequestChannel: Channel, ChannelCore, @unchecked Sendable {
   private let closing: EventLoopPromise<Void>
   private let isOpen = Atomic<Bool>(true)
   private var ownPipeline: ChannelPipeline?
+  private var responseSent: EventLoopPromise<Void>?
 
   /// - Parameters:
   ///   - context: of the handler that creates it.
@@ -38,11 +39,27 @@ final class RequestChannel: Channel, ChannelCore, @unchecked Sendable {
   /// Closes this channel and leaves the connection open.
   func end() {
     guard isOpen.exchange(false, ordering: .relaxed) else { return }
+    responseSent.take()?.fail(ChannelError.ioOnClosedChannel)
     pipeline.syncOperations.fireChannelInactive()
     // Deferred, because one of its own handlers may be the caller.
     eventLoop.assumeIsolated().execute {
       self.removeHandlers(pipeline: self.pipeline)
       self.closing.succeed()
+    }
+  }
+
+  /// Completes when the socket has taken the end of the next response, or never will. The channel must be active.
+  func nextResponseSent() -> EventLoopFuture<Void> {
+    let sent = responseSent ?? eventLoop.makePromise()
+    responseSent = sent
+    return sent.futureResult
+  }
+
+  /// Closes the socket from any thread. It bypasses TLS, which would first wait for the client to read.
+  func abort() {
+    eventLoop.execute { [connection] in
+      let first = try? connection.pipeline.syncOperations.context(handlerType: WriteDeadline.self)
+      if let first { first.close(promise: nil) } else { connection.close(promise: nil) }
     }
   }
 
@@ -74,8 +91,11 @@ final class RequestChannel: Channel, ChannelCore, @unchecked Sendable {
       return
     }
     let part = unwrapData(data, as: HTTPServerResponsePart.self)
-    context.write(data, promise: promise)
-    if case .end = part { answered() }
+    guard case .end = part else { return context.write(data, promise: promise) }
+    let sent = responseSent.take()
+    sent?.futureResult.cascade(to: promise)
+    context.write(data, promise: sent ?? promise)
+    answered()
   }
 
   func flush0() { if isActive { context.flush() } }
