@@ -9,6 +9,7 @@ import NIOCore
 import RecordCore
 package import RoomCore
 package import Rooms
+import Tenants
 
 /// What a gateway serves for restaurants: orders' sessions, conversations, the HTTP API and the pages.
 package final class OrderGateway: GatewayApplication {
@@ -35,8 +36,9 @@ package final class OrderGateway: GatewayApplication {
     api = records.map { records in
       TenantAPI(
         services: records, settings: settings,
-        authority: Authority(directory: records.directory, settings: settings, time: time, metrics: metrics), time: time
-      )
+        authority: Authority(directory: records.directory, settings: settings, time: time, metrics: metrics),
+        time: time,
+        starts: settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) })
     }
     followers = records.map { Followers($0, logger: logger) }
     conversations = api.map { Conversations($0, logger: logger) }
@@ -71,8 +73,16 @@ package final class OrderGateway: GatewayApplication {
     let (hub, directory) = (routes.hub, api?.services.directory)
     if let api {
       router.add(middleware: TenantGate(authority: api.authority))
+      // In open mode anybody may create tenants.
+      if settings.gateway.tokens != nil {
+        router.add(
+          middleware: RestaurantGate(
+            directory: api.services.directory, authority: api.authority, builtIn: [Tenant.sample, settings.restaurant]))
+      }
       router.add(middleware: UnknownFieldsMiddleware())
     }
+    router.add(
+      middleware: UnsentResponses(hub: hub) { $0.principal != nil || Self.isSharedFile($0.endpointPath ?? "") })
     router.get("openapi.json") { _, _ in Self.document }
     guard hub.settings.waitsFor == nil else { return }
     router.get("v1/process") { _, _ in Self.process(of: hub) }
@@ -86,6 +96,11 @@ package final class OrderGateway: GatewayApplication {
       api?.add(to: router)
       pages.add(to: router)
     }
+  }
+
+  /// All responses of these routes share their bytes, and a full restaurant loads thousands at once.
+  private static func isSharedFile(_ route: String) -> Bool {
+    route == PictureRoutes.route || route.hasPrefix("/page/")
   }
 
   private static let openAPI = api_document().content

@@ -1,6 +1,7 @@
 import Foundation
 import Orders
-import RoomCore
+package import RecordCore
+package import RoomCore
 import Store
 
 extension TenantID {
@@ -31,6 +32,10 @@ extension TenantID {
     }
     return String(decoding: stem, as: UTF8.self)
   }
+}
+
+extension Directory {
+  package func isTaken(_ id: TenantID) async throws -> Bool { try await store.readRecords { try $0.isTaken(id) } }
 }
 
 extension RecordTransaction {

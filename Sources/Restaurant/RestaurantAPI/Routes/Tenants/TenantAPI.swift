@@ -10,6 +10,8 @@ struct TenantAPI: Sendable {
   let settings: APISettings
   let authority: Authority
   let time: any TimeSource
+  /// Nil: no limit.
+  let starts: OrderStarts?
 
   var guests: GuestAccess { services.guests(settings) }
 
@@ -30,7 +32,6 @@ struct TenantAPI: Sendable {
     VoiceSettingsRoutes(services: services).add(to: tenant)
     AssistantRoutes(services: services, urls: urls).add(to: tenant)
 
-    let starts = settings.ordersPerAddress.map { OrderStarts(perHour: $0, time: time) }
     let rooms = RoomAccess(guests: guests, urls: urls, authority: authority)
     let shedder = settings.shedLatency.map { LoadShedder(target: TimeAmount($0)) }
     GuestRoutes(services: services, rooms: rooms, starts: starts, shedder: shedder).add(to: router)
