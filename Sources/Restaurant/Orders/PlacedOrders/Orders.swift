@@ -100,15 +100,20 @@ extension OrderService {
   package func ordersWithPart(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int = 20, after: PageToken? = nil
   ) async throws -> Page<PlacedOrder> {
-    try await directory.store.readRecords { records in
+    try await directory.readBounded { records in
       _ = try records.requireCustomer(tenant, phone)
-      let own = try records.page(OrderQueries.ofCustomer, tenant, phone, size: size, after: after)
-      let all = (own.entries + (try records.ordersOfOthers(tenant, with: phone, after)))
-        .sorted { ($0.createdAt, $0.id) > ($1.createdAt, $1.id) }
-      let entries = all.prefix(size).map(\.withoutContact)
-      let hasMore = all.count > size || own.next != nil
-      return Page(
-        entries: entries, next: hasMore ? entries.last.map { PageToken(time: $0.createdAt.millis, id: $0.id) } : nil)
+      var (entries, last) = ([PlacedOrder](), PageToken?.none)
+      for (position, name) in try records.ordersWithPart(tenant, of: phone, size: size, after: after) {
+        guard last == nil || !records.isSpent else { return Page(entries: entries, next: last) }
+        let order = try records.requireOrder(tenant, position.id)
+        let isOwn = order.orderer == .customer(phone)
+        if isOwn || order.items.contains(where: { $0.addedBy == name }) {
+          guard entries.count < size else { return Page(entries: entries, next: last) }
+          entries.append((isOwn ? order : order.withoutOrderer).withoutContact)
+        }
+        last = position
+      }
+      return Page(entries: entries)
     }
   }
 
@@ -130,9 +135,13 @@ package enum OrderQueries {
   static let ofKnownCustomer = PlacedOrder.pages(
     where: "tenant = $1 AND phone = $2 AND EXISTS (SELECT 1 FROM customers WHERE tenant = $1 AND phone = $2)")
 
-  /// With the customer's name in the order. Reads all orders that they shared with others, not only a page.
+  static let positionsOfCustomer = PageQuery(
+    "SELECT created_at, id FROM orders", where: "tenant = $1 AND phone = $2", by: "created_at", "id"
+  ) { try PageToken(time: $0["created_at"], id: $0["id"]) }
+
+  /// With the customer's name in the order. Finds all orders that they shared with others, not only a page.
   static let ofOthers = """
-    SELECT \(PlacedOrder.sqlTable.columns), (
+    SELECT created_at, id, (
       SELECT name FROM order_participants p WHERE p.collaborative_order = orders.collaborative_order AND p.phone = $2
     ) AS own_name
     FROM orders
@@ -142,14 +151,16 @@ package enum OrderQueries {
 }
 
 extension RecordTransaction {
-  /// Orders of others with dishes of a customer's, without the others' data.
-  fileprivate func ordersOfOthers(
-    _ tenant: TenantID, with phone: PhoneNumber, _ after: PageToken?
-  ) throws -> [PlacedOrder] {
-    try run(OrderQueries.ofOthers, tenant, phone, after?.time ?? Int64.max, after?.id ?? "").compactMap { row in
-      let (order, name) = try (PlacedOrder(row: row), row["own_name"] as String?)
-      return order.items.contains { $0.addedBy == name } ? order.withoutOrderer : nil
+  /// What may be on a page of a customer's orders, newest first. Orders of others have the customer's name in them.
+  fileprivate func ordersWithPart(
+    _ tenant: TenantID, of phone: PhoneNumber, size: Int, after: PageToken?
+  ) throws -> [(position: PageToken, name: String?)] {
+    let own = try page(OrderQueries.positionsOfCustomer, tenant, phone, size: size + 1, after: after).entries
+    var all = own.map { (position: $0, name: String?.none) }
+    for row in try run(OrderQueries.ofOthers, tenant, phone, after?.time ?? Int64.max, after?.id ?? "") {
+      all.append(try (PageToken(time: row["created_at"], id: row["id"]), row["own_name"]))
     }
+    return all.sorted { ($0.position.time, $0.position.id) > ($1.position.time, $1.position.id) }
   }
 
   package func order(_ tenant: TenantID, _ id: String) throws -> PlacedOrder? {
