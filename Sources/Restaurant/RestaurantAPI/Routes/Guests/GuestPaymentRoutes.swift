@@ -31,7 +31,7 @@ struct GuestPaymentRoutes: Sendable {
       let request = try TipRequest(body)
       let guest = try caller.requireParticipant(orSaid: request.participant)
       let bill = try await bill(of: caller, for: guest).bill
-      try await directory.quotas.use(bill.tenant, .changes(ofBill: bill.id, by: guest))
+      try await count(changeOf: bill, by: guest, in: caller.order)
       return answer(try await directory.bills.setTip(bill.tenant, bill.id, request.amount, of: guest), to: guest)
     }
     asPayer(router, "payments") { asked in
@@ -114,7 +114,14 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func count(_ asked: Asked) async throws {
-    try await directory.quotas.use(asked.bill.bill.tenant, .changes(ofBill: asked.bill.bill.id, by: asked.participant))
+    try await count(changeOf: asked.bill.bill, by: asked.participant, in: asked.caller.order)
+  }
+
+  /// An invitation gives any number of tokens, and each count is a row. So all who have no part in the bill share one.
+  private func count(changeOf bill: OrderBill, by guest: ParticipantID, in order: CollaborativeOrder?) async throws {
+    let hasPart =
+      order?.participants.contains { $0.id == guest } == true || bill.entries.contains { $0.account == .person(guest) }
+    try await directory.quotas.use(bill.tenant, .changes(ofBill: bill.id, by: hasPart ? guest : ParticipantID("")))
   }
 
   /// The records may not know yet that the order is final.
