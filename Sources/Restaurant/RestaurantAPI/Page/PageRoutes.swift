@@ -53,6 +53,7 @@ struct PageRoutes: Sendable {
     }
     // It contains no data, and the link's code does not reach the server.
     get("setup") { request, _ in answer(request, page.setupHTML) }
+    router.post("page/secret") { request, _ in try SecretCookie.respond(to: request) }
     get(OrderPage.manifest) { request, _ in
       guard let tenant = try await presentTenant() else { throw Problem.severalRestaurants }
       return manifest(request, try await profile(tenant, path: "/"))
