@@ -191,6 +191,17 @@ export function missing(order) {
 }
 
 /**
+ * Those who have only looked in, if the split leaves them out.
+ *
+ * @param {Order} order
+ */
+export function onlookers({ excludesOnlookers, participants, ownerId, items, payers = [] }) {
+  if (!excludesOnlookers) return [];
+  const sharing = new Set([ownerId, ...items.map(({ addedBy }) => addedBy), ...payers.map((one) => one.participantId)]);
+  return participants.filter(({ id, ready }) => !ready && !sharing.has(id));
+}
+
+/**
  * Each participant's present share, in joining order, with its parts.
  *
  * @param {Order | null} order
@@ -198,7 +209,11 @@ export function missing(order) {
  */
 export function shares(order) {
   if (!order) return [];
-  const alone = sharesAlone(order);
+  const excluded = new Set(onlookers(order));
+  const divided = sharesAlone({ ...order, participants: order.participants.filter((one) => !excluded.has(one)) });
+  const byId = new Map(divided.map((share) => [share.participantId, share]));
+  /** @type {Share[]} */
+  const alone = order.participants.map(({ id }) => byId.get(id) ?? { participantId: id, amount: 0, lines: [] });
   for (const { participantId, payerId } of order.payers ?? []) {
     const share = alone.find((share) => share.participantId === participantId);
     const payers = alone.find((share) => share.participantId === payerId);

@@ -129,7 +129,12 @@ const changes = {
     withItem(order, itemId, (item) => ({ ...item, quantity, itemTotal: total(item.price, quantity, order.currency) })),
   item_updated: (order, { item }) => withItem(order, item.id, () => item),
 
-  split_updated: (_, { splitType, splitDetails, payers }) => ({ splitType, splitDetails, payers }),
+  split_updated: (_, { splitType, splitDetails, payers, excludesOnlookers }) => ({
+    splitType,
+    splitDetails,
+    payers,
+    excludesOnlookers,
+  }),
   charges_set: (_, { charges }) => {
     // Like the server's state, without zeros. A tax with rates is 0 only as long as the order is empty.
     const set = Object.entries(charges).filter(([, charge]) => charge.amount !== 0 || charge.rates || charge.rules);

@@ -107,6 +107,8 @@ export interface Order {
   fulfilment?: Fulfilment;
   splitType: "equal" | "itemized" | "custom" | "percentage" | "shares";
   splitDetails?: SplitPart[];
+  /** Whether those have no share who are not the host, have no item, are not ready, and for whom nobody pays. */
+  excludesOnlookers?: boolean;
   /** Who pays for whom; missing if everybody pays for themselves. */
   payers?: { participantId: string; payerId: string }[];
   /** Allergies and diets, by participant. */
