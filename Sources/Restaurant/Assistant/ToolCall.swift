@@ -41,6 +41,8 @@ struct ToolServices: Sendable {
 struct Guest: Sendable {
   let seat: GuestSeat
   let name: String?
+  /// May refuse a new order of a circle.
+  let willStart: @Sendable () throws -> Void
   /// Nil until their page has said who it is.
   let visitor: @Sendable () async throws -> Visitor?
 }

@@ -25,12 +25,16 @@ struct GuestConversationTests {
     let seat: GuestSeat
     private let state = Mutex<(calls: Int, display: GuestConversation.Display?)>((0, nil))
 
-    init(_ harness: AssistantHarness, _ key: String, in room: String = "room", language: String = "en") async throws {
+    init(
+      _ harness: AssistantHarness, _ key: String, in room: String = "room", language: String = "en",
+      willStart: @escaping @Sendable () throws -> Void = {}
+    ) async throws {
       let entry = Entry(tenant: AssistantHarness.tenant, room: try #require(RoomID(room)), key: key)
       seat = GuestSeat(
         tenant: entry.tenant, room: entry.room, participant: entry.participant, admittedAt: Timestamp(millis: 1))
       conversation = try await GuestConversation(
-        harness.assistant, guests: GuestAccess(harness.orders, rule: .invited), seat: seat, language: language)
+        harness.assistant, guests: GuestAccess(harness.orders, rule: .invited), seat: seat, language: language,
+        willStart: willStart)
     }
 
     /// What the last call has shown.
@@ -79,6 +83,10 @@ struct GuestConversationTests {
     #expect(try await talk.call("start_circle_order").status == "choose_circle")
     #expect(try await talk.call("start_circle_order", #"{"circleId":"family"}"#).status == "started")
     #expect(talk.display == .circle(id: ids[0]))
+    let limited = try await Talk(harness, "a") { throw RecordRejection(.tooManyOrders, "the address has too many") }
+    limited.conversation.identify(key: asha.key, link: nil)
+    #expect(try await limited.call("start_circle_order", #"{"circleId":"lunch"}"#).status == "too_many_orders")
+    #expect(try await limited.call("start_circle_order", #"{"circleId":"family"}"#).status == "joined")
     #expect(try await own.list(of: asha).circles.filter { $0.running != nil }.map(\.circle.name) == ["Family"])
   }
 

@@ -76,12 +76,14 @@ package final class GuestConversation: Sendable {
   /// - Parameters:
   ///   - language: a language tag such as `en-IN`.
   ///   - name: what the guest is called, if their page knows it. Else the agent asks when it is needed.
+  ///   - willStart: may refuse a new order of a circle.
   /// - Throws: `RefusalNotice.removed`, `wrong_tenant` as an `OrderRejection`, `RefusalNotice`, `StoreError`.
   package init(
-    _ assistant: Assistant, guests: GuestAccess, seat: GuestSeat, language: String, name: String? = nil
+    _ assistant: Assistant, guests: GuestAccess, seat: GuestSeat, language: String, name: String? = nil,
+    willStart: @escaping @Sendable () throws -> Void = {}
   ) async throws {
     let briefing = try await GuestBriefing(assistant.services, seat: seat, language: language, name: name)
-    let guest = Guest(seat: seat, name: name) { [identity, services = assistant.services] in
+    let guest = Guest(seat: seat, name: name, willStart: willStart) { [identity, services = assistant.services] in
       guard let (key, code) = identity.value.withLock({ $0 }) else { return nil }
       let customer = try await services.directory.customers.owner(ofCode: code, by: services.links)
       return Visitor(tenant: seat.tenant, key: key, customer: customer)

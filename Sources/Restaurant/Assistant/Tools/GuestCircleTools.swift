@@ -41,7 +41,9 @@ extension Tool {
       throw ToolFailure("circle_not_found", "The guest is in no such group. \(others)")
     }
     guard meant.count == 1 else { throw ToolCall.choose(among: meant) }
-    let place = try await OwnCircles(call.services.guests).order(with: circle.id, by: visitor)
+    let place = try await OwnCircles(call.services.guests).order(with: circle.id, by: visitor) {
+      try call.services.guest?.willStart()
+    }
     let message =
       place.isNew ? "You are ordering with \(circle.name) now." : "You have joined the order of \(circle.name)."
     return ToolOutcome(.done(place.isNew ? "started" : "joined", message) { $0.field("circleId", circle.id) })

@@ -107,7 +107,10 @@ final class Conversations: Sendable {
       let seat = GuestSeat(
         tenant: tenant, room: entry.room, participant: entry.participant, admittedAt: entry.identity?.issuedAt)
       let tools = try await GuestConversation(
-        api.services.assistant, guests: api.guests, seat: seat, language: entry.language, name: entry.name)
+        api.services.assistant, guests: api.guests, seat: seat, language: entry.language, name: entry.name
+      ) { [starts = api.starts, address = entry.address] in
+        if let address { try starts?.count(address) }
+      }
       let setup = ConversationSetup(
         declarations: tools.declarations(provider.dialect), language: entry.language,
         isPushToTalk: entry.isPushToTalk, keywords: tools.keywords)
