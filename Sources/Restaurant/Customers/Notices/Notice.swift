@@ -96,8 +96,13 @@ extension RecordTransaction {
 
   /// Whether a notification to this number would become a message now.
   func wouldSendMessage(to phone: PhoneNumber, of tenant: TenantID, at now: Timestamp) throws -> Bool {
+    try sendsMessages(tenant) && mayNotify(phone, of: tenant, at: now)
+  }
+
+  /// Whether the number's quota has room for a notification.
+  package func mayNotify(_ phone: PhoneNumber, of tenant: TenantID, at now: Timestamp) throws -> Bool {
     let quota = Quota.notices(tenant, to: phone)
-    return try sendsMessages(tenant) && used(quota, at: now) < quota.most
+    return try used(quota, at: now) < quota.most
   }
 
   /// Whether the tenant's servers get notifications, which they may send as text messages.

@@ -1,6 +1,7 @@
 package import Billing
 import Customers
 import Ordering
+import RecordCore
 package import RecordTypes
 package import RoomCore
 package import Store
@@ -16,10 +17,17 @@ extension RecordTransaction {
   ) throws {
     let phones = try phones(in: order)
     for participant in participants {
+      var phone = phones[participant]
+      // A host can repeat these at will, and each may be a text message.
+      if kind == .choose || kind == .deadline, let number = phone,
+        try count(.notices(order.tenant, to: number), at: now) != nil
+      {
+        phone = nil
+      }
       try add(
         Notice(
           kind: kind, tenant: order.tenant, subject: order.id, participant: (order.room, participant),
-          phone: phones[participant], circle: order.isForMembers ? order.circle : nil, at: now))
+          phone: phone, circle: order.isForMembers ? order.circle : nil, at: now))
     }
   }
 

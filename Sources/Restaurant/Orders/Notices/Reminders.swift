@@ -40,9 +40,9 @@ extension Notices {
         throw RecordRejection(.limitExceeded, "they were reminded less than two minutes ago")
       }
       let waiting = state.undecided
+      let told = try waiting.filter { try records.canReach($0, of: order, about: .choose, at: now) }
       try records.notify(.choose, of: order, to: waiting, at: now)
       if order.isForMembers { try records.notifyAbsent(.choose, from: order, at: now) }
-      let told = try waiting.filter { try records.canReach($0, of: order, about: .choose) }
       return Reminder(told: told, missed: waiting.filter { !told.contains($0) })
     }
   }
@@ -67,10 +67,11 @@ extension RecordTransaction {
 
   /// Whether a browser of theirs gets notices of this kind, or the tenant's servers may send a message.
   fileprivate func canReach(
-    _ participant: ParticipantID, of order: CollaborativeOrderRecord, about kind: NoticeKind
+    _ participant: ParticipantID, of order: CollaborativeOrderRecord, about kind: NoticeKind, at now: Timestamp
   ) throws -> Bool {
     var subscriptions = try subscriptions(of: .participant(participant, in: order.room))
-    if let phone = try self.participant(participant, of: order)?.phone {
+    if let phone = try self.participant(participant, of: order)?.phone, try mayNotify(phone, of: order.tenant, at: now)
+    {
       if try sendsMessages(order.tenant) { return true }
       subscriptions += try self.subscriptions(of: .customer(phone, of: order.tenant))
     }

@@ -294,6 +294,21 @@ struct NoticeTests {
   }
 
   @Test(
+    "what a host can repeat at will goes to a number at most 20 times a day", arguments: [NoticeKind.choose, .deadline])
+  func repeated(kind: NoticeKind) async throws {
+    try await withNotices(.sqlite) { scene in
+      let start = try await scene.node.orders.start("t", circle: try await scene.circle().id, by: asha)
+      let told = try await scene.node.directory.writeNow("t") { records, now in
+        for second in 0..<25 {
+          try records.notify(kind, of: start.order, to: [start.participant.id], at: now.advanced(by: .seconds(second)))
+        }
+        return try records.notices(atMost: 99).filter { $0.kind == kind }
+      }
+      #expect(told.count == 25 && told.compactMap(\.phone).count == 20)
+    }
+  }
+
+  @Test(
     "a browser that has not opened the page for long is forgotten, and nobody subscribes without end",
     arguments: Engine.allCases)
   func limits(engine: Engine) async throws {
