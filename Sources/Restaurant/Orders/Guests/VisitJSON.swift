@@ -8,11 +8,13 @@ package import Wire
 
 /// `{sessionIds}`: the rooms that a browser remembers.
 package struct VisitsRequest: RecordRequest {
-  package let rooms: Set<RoomID>
+  /// In the request's order, each once.
+  package let rooms: [RoomID]
 
   package init(from body: inout InputObject) throws(WireError) {
     let names: RoomNames = try body.required("sessionIds")
-    rooms = Set(names.rooms)
+    var seen = Set<RoomID>()
+    rooms = names.rooms.filter { seen.insert($0).inserted }
   }
 
   private struct RoomNames: FieldValue {

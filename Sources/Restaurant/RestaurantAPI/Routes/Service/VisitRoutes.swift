@@ -21,7 +21,7 @@ struct VisitRoutes: Sendable {
     let all = router.group("v1/restaurants/{tenant}/visits")
     all.answerGuest(.post, "", authority) { request, context, body in
       let browser = try Browser(request, context)
-      let entries = try await visits.entries(browser.tenant, to: Array(try VisitsRequest(body).rooms), key: browser.key)
+      let entries = try await visits.entries(browser.tenant, to: try VisitsRequest(body).rooms, key: browser.key)
       let found = try await visits.visits(entries)
       return .list("visits", Page(entries: found)) { $0.visit($1) }
     }
