@@ -1,6 +1,7 @@
 import Gateway
 import Load
 import RestaurantAPI
+import Store
 import Testing
 
 @Suite("Limits for guests and customers over HTTP", .timeLimit(.minutes(10)))
@@ -53,16 +54,38 @@ struct GuestLimitTests {
       let tenant = Caller(connection: try await RawConnection.open(server.port))
       _ = try await tenant("POST /v1/tenants/test/customers", #"{"phone":"9876543210","name":"Asha"}"#, status: 201)
       let link = try await tenant("POST /v1/tenants/test/customers/9876543210/links", status: 201)
-      let asha = tenant.bearing(String(try #require(link["url"].string?.split(separator: "#").last)))
+      let code = String(try #require(link["url"].string?.split(separator: "#").last))
+      let asha = tenant.bearing(code)
       let (circle, body) = ("POST /v1/me/circles", #"{"name":"Home","type":"family","owner":"9876543210"}"#)
       for _ in 0..<20 { _ = try await asha(circle, body, status: 201) }
       let refusal = try await asha(circle, body, status: 409)
       #expect(refusal["detail"] == "a customer has at most 20 new circles per day: try again in 24 hours")
+      var page = tenant.bearing("the-secret-of-a-browser")
+      page.headers.append("Stonepot-Customer-Link: \(code)")
+      #expect(try await page("POST /v1/restaurants/test/circles", body, status: 409)["detail"] == refusal["detail"])
       let id = try #require(try await tenant("POST /v1/tenants/test/circles", body, status: 201)["id"].string)
       for number in 10..<60 { _ = try await asha("\(circle)/\(id)/members", #"{"phone":"91234567\#(number)"}"#) }
       #expect(
         try await asha("\(circle)/\(id)/members", #"{"phone":"9123456760"}"#, status: 409)["code"]
           == "too_many_invitations")
+    }
+  }
+
+  @Test("all who have no part in a bill share one count of its changes")
+  func bills() async throws {
+    try await withServer { server async throws in
+      let call = Caller(connection: try await RawConnection.open(server.port))
+      _ = try await call("PATCH /v1/tenants/test/payment-settings", #"{"ways":["till"]}"#)
+      let asha = try await RoomClient.joined(server.port, as: "asha")
+      asha.add("Dal", as: "asha")
+      asha.send("finalize", as: "asha")
+      _ = try await asha.next("order_finalized")
+      // Only a table's bill takes a tip, but a refused change counts, too.
+      for guest in ["a", "b", "asha"] {
+        _ = try await call("POST /v1/rooms/room/bill/tip?participantId=\(guest)", #"{"amount":1}"#, status: 409)
+      }
+      let counts = try await server.sqlite.readRecords { try $0.values(Int.self, "SELECT used FROM allowances") }
+      #expect(counts.sorted() == [1, 2])
     }
   }
 

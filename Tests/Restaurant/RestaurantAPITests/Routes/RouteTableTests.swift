@@ -42,7 +42,7 @@ struct RouteTableTests {
         .call("PUT /v1/tenants/t", #"{"name":"T"}"#, headers: ["Authorization: Bearer \(secret)"])
       let key = try await server.directory.credentials.issueKey("t", label: "website").text.text
       var lines = [Self.header]
-      for route in routes(of: server) {
+      for route in Self.routes(of: server) where !isPage(String(route.drop { $0 != "/" })) {
         let allowed = route.contains(" /v1/tenants") ? try await callers(of: route, key: key, server) : []
         lines.append(([route] + allowed).joined(separator: " "))
       }
@@ -51,11 +51,12 @@ struct RouteTableTests {
     }
   }
 
-  private func routes(of server: TestServer) -> [String] {
+  /// With those of pages, as `GET /path`.
+  static func routes(of server: TestServer) -> [String] {
     let own = server.gateway.routes
     let whole = Routes(
       hub: own.hub, metrics: own.metrics, hindrance: own.hindrance, cluster: SilentDesk(), store: nil)
-    let served = whole.router().routes.filter { $0.method != .head && !isPage($0.path.description) }
+    let served = whole.router().routes.filter { $0.method != .head }
     return Set(served.map { "\($0.method.rawValue) \($0.path.description)" }).sorted()
   }
 
