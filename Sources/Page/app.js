@@ -42,6 +42,13 @@ const features = [
 ];
 if (!features.every(Boolean)) await import("./compat/polyfills.js");
 
+/** Whether this browser has done more than look. The cookie outlasts the storage. */
+const isKnown = () =>
+  readStorage(() =>
+    Object.keys(localStorage).some((name) => /^stonepot:(guest|forgotten|entry:|circles:|me:)/.test(name)) ||
+    document.cookie.includes("stonepot-known=")
+  );
+
 if (room || code && !isOwn) loadOrder();
 else addEventListener("pointerdown", loadOrder, { once: true });
 
@@ -135,7 +142,7 @@ function welcome(trouble) {
   );
   menu.parentElement?.before(greeting);
   if (trouble) document.querySelector("main")?.prepend(make("p.warning.closed", { role: "alert" }, trouble));
-  if (readStorage(() => Object.keys(localStorage).some((name) => /^stonepot:(entry|circles|me):/.test(name)))) {
+  if (isKnown()) {
     // The menu works without it.
     pending(import("./me/welcome.js")).then(({ welcomeBack }) => welcomeBack(restaurant, greeting), () => {});
   }
@@ -249,6 +256,8 @@ try {
 } catch (error) {
   cutOff(error);
 }
+
+if (isKnown()) pending(import("./shared/secret.js")).then(({ renewCookie }) => renewCookie(), () => {});
 
 // Service workers need HTTPS or localhost.
 navigator.serviceWorker?.register(new URL("worker.js", import.meta.url), { scope: "/" });

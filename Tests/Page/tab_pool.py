@@ -59,6 +59,7 @@ class TabPool:
         except Error:
             # The test has stopped its server.
             return False
+        page.context.clear_cookies()
         page.mouse.move(0, 0)
         session = page.context.new_cdp_session(page)
         session.send("Page.resetNavigationHistory")

@@ -22,6 +22,7 @@ def circles_tour(page: Page, server: Server, press: Callable[[str], None]) -> It
     page.evaluate(
         "Object.keys(localStorage).filter((key) => !/language/.test(key)).forEach((key) => delete localStorage[key])"
     )
+    page.context.clear_cookies()
     page.goto(server.url)
     press("startCircle")
     page.locator("[name=name]").fill("Rao family")

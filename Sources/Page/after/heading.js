@@ -31,6 +31,8 @@ export class Heading {
     make("div.progress", null, this.#progress, this.#reason, this.#hint),
   ];
   #session;
+  /** The room may turn out to be deleted. */
+  #order;
   /** Known before the kitchen has the order. @type {Contact | undefined} */
   #contact;
   #hasAsked = false;
@@ -38,6 +40,7 @@ export class Heading {
   /** @param {Session} session */
   constructor(session) {
     this.#session = session;
+    this.#order = /** @type {Order} */ (session.room.order);
   }
 
   /**
@@ -47,7 +50,7 @@ export class Heading {
    */
   draw(placed, watch) {
     const { room, restaurant, me, isAlone } = this.#session;
-    const order = /** @type {Order} */ (room.order);
+    const order = room.order ?? this.#order;
     const { orders, reason } = placed.outcome;
     const first = slowest(orders);
     const bill = watch?.bill;

@@ -1,3 +1,4 @@
+import { onlookers } from "../client/bill.js";
 import { bill, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { face, ownFirst, talkers } from "../people/people.js";
 import { dietMark, dishStepper } from "../shared/dishes.js";
@@ -32,11 +33,13 @@ export class OrderCart extends HTMLElement {
   /** Beside the title, where it moves nothing. */
   #talkers = make("p.talkers", { hidden: true }, icon("microphone"), make("span"));
   #plates = make("div.plates");
+  #onlookers = make("p.hint");
   #share = make(
     "section.share",
     { "aria-label": words.yourShare },
     make("h3", null, words.yourShare, make("output")),
     make("dl"),
+    this.#onlookers,
   );
   #divide = button(
     words.split,
@@ -226,6 +229,10 @@ export class OrderCart extends HTMLElement {
     );
     this.#share.hidden = !share;
     if (!share) return;
+    const excluded = onlookers(order);
+    const isExcluded = excluded.some(({ id }) => id === share.participantId);
+    this.#onlookers.hidden = excluded.length === 0;
+    write(this.#onlookers, isExcluded ? words.youLookOn : words.paysNothing(names(excluded.map(({ name }) => name))));
     write(/** @type {Element} */ (this.#share.querySelector("output")), inMoney(share.amount, order));
     const lines = share.lines.flatMap((line) => {
       const name = order.participants.find(({ id }) => id === line.with)?.name ?? "";

@@ -3,6 +3,7 @@ import { confirm } from "../shared/confirm.js";
 import { button, icon, make } from "../shared/dom.js";
 import { attempt, sheet } from "../shared/sheet.js";
 import { askFor } from "../shared/ask-for.js";
+import { ownAddress } from "./address.js";
 import { circleNameField } from "./create.js";
 import { inviteAgain } from "./invite.js";
 import { nameOf, ofCircle, ownCircles, ownMember } from "./own.js";
@@ -24,6 +25,10 @@ export async function showMembers(restaurant, id) {
   if (!circle) return;
   const send = ofCircle(restaurant.tenant, circle);
   const own = ownMember(circle);
+  const address = await send("/address").catch((error) => {
+    // A gateway of an earlier release.
+    if (error.code !== "not_found") throw error;
+  });
   const rename = () =>
     askFor(words.rename, words.saveCircle, { name: circleNameField(circle.name) }, {
       save: (body) => send("", { method: "PATCH", body }),
@@ -52,6 +57,7 @@ export async function showMembers(restaurant, id) {
         );
       }),
     ),
+    (address?.deliveryAddress || address?.isHidden) && ownAddress(circle, address, send, close),
     make(
       "div.ways",
       null,

@@ -4,9 +4,8 @@
  * @module
  */
 
-import { randomName } from "../client/stonepot.js";
 import { words } from "../shared/all-words.js";
-import { hasSecret, ofVisitor } from "../shared/entry.js";
+import { ofReader, ofVisitor, ownName } from "../shared/entry.js";
 import { circlesKey, roomsAt } from "../visits/browser.js";
 
 /**
@@ -21,10 +20,10 @@ import { circlesKey, roomsAt } from "../visits/browser.js";
  * @returns {Promise<OwnCircles>} Those that need the reader come first.
  */
 export async function ownCircles(tenant, sessionIds = roomsAt(tenant).map(({ sessionId }) => sessionId)) {
-  // Looking leaves nothing in a browser that has no secret yet.
-  const send = ofVisitor(tenant, hasSecret() ? undefined : randomName() + randomName());
   /** @type {OwnCircles} */
-  const found = await send("/circles/search", { body: { sessionIds } });
+  const found = await ofReader(tenant)("/circles/search", { body: { sessionIds } });
+  // The cookie brings back only the secret.
+  if (!ownName()) ownName(found.circles.map(ownMember).find(({ status }) => status === "accepted")?.name);
   const rooms = found.circles.flatMap(({ originSessionId }) => originSessionId ?? []);
   if (found.circles.length > 0) localStorage.setItem(circlesKey(tenant), JSON.stringify(rooms));
   else localStorage.removeItem(circlesKey(tenant));
@@ -68,5 +67,5 @@ export const ownMember = ({ members }) => /** @type {Member} */ (members.find(({
 /** Whether the reader has yet to accept. @param {Circle} circle */
 export const isInvited = (circle) => ownMember(circle).status === "invited";
 
-/** Somebody who is invited by number has given no name yet. @param {Member} member */
+/** Somebody who is invited by number may have no name yet. @param {Member} member */
 export const nameOf = ({ name, phone = "" }) => name ?? words.numberEnding(phone.replace(/\*+/, ""));

@@ -3,9 +3,10 @@ import { addressParts } from "../shared/address.js";
 import { button, make, write } from "../shared/dom.js";
 import { ownName } from "../shared/entry.js";
 import { reason, Refused, refusedField } from "../shared/http.js";
-import { keepContact, ownContact } from "../shared/remembered.js";
+import { isSameAddress, keepContact, ownContact } from "../shared/remembered.js";
 import { attempt, sheet } from "../shared/sheet.js";
-import { words } from "../shared/text.js";
+import { names, words } from "../shared/text.js";
+import { circlesKey } from "../visits/browser.js";
 import { termsText } from "./plan.js";
 
 /**
@@ -37,6 +38,8 @@ const fields = {
  */
 export async function askContact(plan, isDue = false) {
   await addWords();
+  // Members come and go, and an address may have been withdrawn.
+  if (plan.order?.sharing) await plan.order.readContact();
   const isDelivery = plan.orderType === "delivery";
   const hasAreas = isDelivery && plan.service.deliveryAreas.length > 0;
   const codes = plan.service.deliveryAreas.flatMap(({ pincodes }) => pincodes);
@@ -123,24 +126,54 @@ export async function askContact(plan, isDue = false) {
         close();
       });
 
+    const audience = make("p.hint", null, words.detailsHint);
+    const showAudience = () =>
+      isDelivery &&
+      write(audience, audienceText(plan, { deliveryAddress: { street: typed("street") } }));
+    const lacksAddress = isDelivery && !known.street && Boolean(plan.order?.sharing?.members.length);
+
     const form = make(
       "form.details",
       { onsubmit, oninput: () => showArea(false), onchange: () => showArea(true) },
       plan.order?.isForeign && make("p.hint", null, words.replacesContact),
+      lacksAddress && make("p.hint", null, words.noSharedAddress),
       isDelivery && [
         make("div", null, field("pincode", hasAreas), terms, pickUp),
         field("street", isDue),
+        // The form's end may be out of sight.
+        plan.order?.sharing && audience,
         make("div.pair", null, field("apartment"), field("landmark")),
         make("div.pair", null, field("city"), field("state")),
       ],
       make("div.pair", null, field("name", isDue), field("phone", isDue)),
       isDelivery && field("note"),
-      make("p.hint", null, words.detailsHint),
+      !(isDelivery && plan.order?.sharing) && audience,
       ownContact() && !plan.order?.isForeign && button(words.forgetDetails, forget, "quiet"),
       make("div.end", null, save),
     );
     if (hasAreas && codes.every((code) => /^\d+(-\d{5,})?$/.test(code))) form.elements.pincode.inputMode = "numeric";
     showArea(true);
+    inputs.get("street")?.addEventListener("input", () => {
+      // Another member's note for the rider belongs to their address.
+      const borrowed = plan.order?.borrowed;
+      const isReplaced = !isSameAddress({ deliveryAddress: { street: typed("street") } }, borrowed);
+      if (isReplaced && typed("note") === borrowed?.note) form.elements.note.value = "";
+    });
+    form.addEventListener("input", showAudience);
+    showAudience();
     return [form];
   });
+}
+
+/** Who sees the address in the form, once it is saved. @param {Plan} plan @param {Contact} typed */
+function audienceText({ order, restaurant }, typed) {
+  if (!order?.sharing) {
+    const hasCircles = localStorage.getItem(circlesKey(restaurant.tenant));
+    return hasCircles ? `${words.detailsHint} ${words.sharedInCircles}` : words.detailsHint;
+  }
+  const { contact, sharing: { members, sharedWith = members, authorName } } = order;
+  const isSame = isSameAddress(typed, contact);
+  if (authorName && isSame) return `${words.addressOf(authorName)} ${words.borrowedHint}`;
+  const others = isSame ? sharedWith : members;
+  return others.length > 0 ? `${words.addressSeenBy(names(others))} ${words.sharedHint}` : words.detailsHint;
 }

@@ -4,6 +4,7 @@ import { ofRoom } from "../shared/entry.js";
 import { reason, Refused, refusedField } from "../shared/http.js";
 import { keepContact, ownContact } from "../shared/remembered.js";
 import { attempt, say } from "../shared/sheet.js";
+import { names, words } from "../shared/text.js";
 
 /**
  * @import { Contact, Fulfilment } from "../client/fulfilment.js"
@@ -27,6 +28,10 @@ export class Following {
   isForeign = false;
   /** @type {Contact | undefined} */
   contact;
+  /** @type {Contact | undefined} */
+  borrowed;
+  /** @type {Fulfilment["addressSharing"]} */
+  sharing;
   #plan;
   #session;
   #send;
@@ -77,6 +82,12 @@ export class Following {
 
   get terms() {
     return { fee: this.#order?.charges?.delivery?.amount ?? 0, minimum: this.#order?.fulfilment?.minimum ?? 0 };
+  }
+
+  get sharingText() {
+    const { authorName, sharedWith = [] } = this.sharing ?? {};
+    if (authorName) return words.addressOf(authorName);
+    return sharedWith.length > 0 ? words.addressSeenBy(names(sharedWith)) : "";
   }
 
   #follow() {
@@ -131,14 +142,14 @@ export class Following {
     }
   }
 
-  readContact() {
+  async readContact() {
     if (!this.isHost || !this.#plan.applies) return;
     const read = async () => {
       this.#learn(await fulfilment(this.#send));
       this.#plan.tell();
     };
     // Without an answer the last one stays.
-    this.#inTurn(read).catch(() => {});
+    await this.#inTurn(read).catch(() => {});
   }
 
   /** Ends when this browser's order has the change. @param {Change} change */
@@ -163,7 +174,9 @@ export class Following {
   }
 
   /** @param {Fulfilment} answer */
-  #learn({ orderType, isComplete, contact }) {
+  #learn({ orderType, isComplete, contact, addressSharing }) {
+    this.sharing = addressSharing;
+    if (addressSharing?.authorName) this.borrowed = contact;
     this.contact = contact;
     this.isForeign = !contact && (this.isForeign || isComplete && orderType !== "dine-in");
   }

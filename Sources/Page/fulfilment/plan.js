@@ -8,11 +8,11 @@ import { defaultService, times } from "../client/fulfilment.js";
 import { areaOf } from "../shared/address.js";
 import { day, midnight, wallTime, zoneNamed, zones } from "../shared/days.js";
 import { request } from "../shared/http.js";
-import { keepContact, ownContact } from "../shared/remembered.js";
+import { keepContact, ownContact, withoutBorrowed } from "../shared/remembered.js";
 import { clock, locale, money, readStorage, words } from "../shared/text.js";
 
 /**
- * @import { Contact, OrderType, Times } from "../client/fulfilment.js"
+ * @import { Contact, Fulfilment, OrderType, Times } from "../client/fulfilment.js"
  * @import { Restaurant } from "../shared/restaurant.js"
  */
 
@@ -31,8 +31,11 @@ import { clock, locale, money, readStorage, words } from "../shared/text.js";
  * @property {boolean} isAtRisk Whether the deadline would fail to place it for lack of a contact.
  * @property {{ fee: number, minimum: number }} terms
  * @property {Contact} [contact]
+ * @property {Contact} [borrowed] The last one whose address was another member's.
+ * @property {Fulfilment["addressSharing"]} [sharing] For a host who is a member of the order's circle.
+ * @property {string} sharingText Which other members see the present address; empty if none do.
  * @property {(change: Change) => Promise<void>} set
- * @property {() => void} readContact After somebody else may have changed it for the host.
+ * @property {() => Promise<void>} readContact After somebody else may have changed it for the host.
  */
 
 /** The first that is offered is proposed. @type {OrderType[]} */
@@ -133,7 +136,7 @@ export class Plan extends EventTarget {
       if (wantedAt !== undefined) this.wantedAt = wantedAt ?? undefined;
       this.keepTime(this.wantedAt);
     }
-    if (contact) keepContact(contact);
+    if (contact) keepContact(withoutBorrowed(contact, this.order?.borrowed));
     if (orderType) localStorage.setItem(this.#key, orderType);
     this.tell();
   }

@@ -27,6 +27,8 @@ export class OrderPlan extends HTMLElement {
   /** What all but the host see. */
   #told = make("p.told", { role: "status" }, make("strong"), make("small"));
   #warning = make("p.warning", { role: "status" });
+  /** The page fills in a remembered address without the form. */
+  #sharing = make("p.hint");
   #redraw = () => this.#draw();
 
   /** @param {Plan} plan */
@@ -36,7 +38,7 @@ export class OrderPlan extends HTMLElement {
   }
 
   connectedCallback() {
-    this.append(this.#warning, this.#types, this.#facts, this.#told);
+    this.append(this.#warning, this.#types, this.#facts, this.#sharing, this.#told);
     this.#plan.addEventListener("change", this.#redraw);
     this.#draw();
   }
@@ -56,6 +58,8 @@ export class OrderPlan extends HTMLElement {
     this.#facts.hidden = !mayChange;
     this.#told.hidden = mayChange || !hasNews;
     this.#where.hidden = orderType === "dine-in";
+    write(this.#sharing, order?.isHost && orderType === "delivery" ? order.sharingText : "");
+    this.#sharing.hidden = !this.#sharing.textContent;
     list(this.#choices, types, (type) => type, (type) => this.#choice(type), () => {});
     if (this.#changing === 0) {
       for (const radio of this.#choices.querySelectorAll("input")) radio.checked = radio.value === orderType;

@@ -18,8 +18,12 @@ import { money, names } from "../shared/text.js";
  */
 
 const hour = 3600_000;
-/** Rooms are deleted after this time by default, and an order's page needs its room. */
+/** Rooms are deleted after this time by default, and a receipt needs its room. */
 const roomMillis = 30 * 24 * hour;
+
+/** A share can be paid without the room, except at a table. @param {Receipt} receipt */
+const hasPage = ({ sessionId, order, owed }) =>
+  owed && !tableOf(sessionId) || Date.now() < order.updatedAt + roomMillis;
 
 /** @param {Circle["orders"]} orders @param {Circle} circle @returns {Receipt[]} */
 export const receiptsOf = (orders, circle) =>
@@ -73,7 +77,7 @@ function currentTable({ sessionId, order }) {
  */
 export function linkTo({ path }, receipt) {
   const { sessionId, circleId, order, owed, participantId } = receipt;
-  if (!participantId || Date.now() > order.updatedAt + roomMillis) return false;
+  if (!participantId || !hasPage(receipt)) return false;
   // Another device of a member asks the circle for its place.
   const href = circleId ? `${path}me?circle=${circleId}&order=${sessionId}` : `${path}order/${sessionId}`;
   const table = currentTable(receipt);
@@ -92,7 +96,7 @@ export function openReceipts(receipts) {
     isWaiting || placed.some(({ status }) => status !== "cancelled")
   );
   const open = served.filter((receipt, index) =>
-    index === 0 || isUnderWay(receipt) || receipt.owed && Date.now() < receipt.order.updatedAt + roomMillis
+    index === 0 || isUnderWay(receipt) || receipt.owed && hasPage(receipt)
   );
   const sitting = (/** @type {Receipt} */ { sessionId }) => sessionId.replace(/^(table-.*):\d+$/, "$1");
   return open.filter((receipt) => open.find((one) => sitting(one) === sitting(receipt)) === receipt);

@@ -64,7 +64,7 @@ const choose = (ask, topic, session) =>
 
 /**
  * A button for being told, and afterwards one for choosing what. Empty if the browser cannot do it; over plain HTTP,
- * where none can, it says so.
+ * where none can, and in an iPhone's tab, it says so.
  *
  * @param {Ask} ask
  * @param {"order" | "circles"} topic
@@ -86,6 +86,10 @@ function offer(ask, topic, label, session) {
   };
   if (isPossible) draw();
   else if (!isSecureContext) place.append(make("p.hint", null, session ? words.keepOpen : words.pushesNeedHTTPS));
+  // Only iPhones and iPads have this property.
+  else if ("standalone" in navigator && !navigator.standalone) {
+    place.append(make("p.hint", null, session && `${words.keepOpen} `, words.pushesNeedHomeScreen));
+  }
   return place;
 }
 

@@ -56,6 +56,14 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   const { spoken, talks = false, ...wish } = takeWish();
   session.wantsToTalk = talks;
   grant({ ...wish, again: takeDishes() }, session, new OrderPage(session, menu, plan));
+  // An order that begins here has an empty room, too.
+  if (restaurant.payments && !code && !wish.first && !session.table) {
+    const stop = session.room.on("change", async ({ message }) => {
+      if (message?.type !== "sync") return;
+      stop();
+      if (!session.room.order) await (await pending(import("../pay/old-bill.js"))).showOldBill(session);
+    });
+  }
   if (spoken) {
     pending(import("./dictation.js")).then(async ({ dictationOf }) =>
       (await dictationOf(menu, restaurant, session)).resume(spoken)

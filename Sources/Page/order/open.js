@@ -31,6 +31,7 @@ export const orderFiles = [
   "shared/entry",
   "shared/lines",
   "shared/region",
+  "shared/secret",
   "shared/session",
   "shared/steady",
   "words/en/after",

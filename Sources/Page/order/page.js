@@ -215,6 +215,8 @@ export class OrderPage {
       pending(import("../after/receipt.js")),
       pending(import("./restore.js")),
     ]);
+    // The order was only in this browser, and its room has been deleted.
+    if (!this.#session.room.order) return;
     this.#receipt = new OrderReceipt(this.#session, restoring(this.#session));
     this.#receipt.regret(this.#session.missed);
     document.querySelector("main")?.prepend(this.#receipt);

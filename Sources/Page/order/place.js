@@ -1,5 +1,6 @@
 import { shortfall, showCosts } from "../cart/cart.js";
 import { unavailable } from "../cart/unavailable.js";
+import { onlookers } from "../client/bill.js";
 import { bill, hasEnded, missing, RoomError, toMajor } from "../client/stonepot.js";
 import { askContact } from "../fulfilment/contact.js";
 import { timeRefusals } from "../fulfilment/following.js";
@@ -175,6 +176,7 @@ async function finalize(session, plan, following, seen) {
 function warningsOf(session, order, split, redraw) {
   const { notChosen, notDone, overLimit, notPaying } = waitingFor(order);
   const gone = unavailable(session);
+  notPaying.push(...onlookers(order).map(({ name }) => name));
   const removeGone = async () => {
     const { room } = session;
     const isLocked = order.status === "locked";
@@ -255,9 +257,10 @@ function waitingFor(order) {
  *
  * @param {Order} order
  */
-const contentsOf = ({ items, charges, splitType, splitDetails, payers }) => {
+const contentsOf = (order) => {
+  const { items, charges, splitType, splitDetails, payers, excludesOnlookers } = order;
   const dishes = items.map((
     { id, dishName, quantity, price, size, options, customization, addedBy },
   ) => [id, dishName, quantity, price, size, options?.map(({ name }) => name), customization, addedBy]);
-  return JSON.stringify([dishes, { ...charges, tip: 0 }, splitType, splitDetails, payers]);
+  return JSON.stringify([dishes, { ...charges, tip: 0 }, splitType, splitDetails, payers, excludesOnlookers]);
 };

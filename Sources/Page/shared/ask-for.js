@@ -9,7 +9,7 @@ import { sheet } from "./sheet.js";
  *
  * @param {string} done The label of its button.
  * @param {Record<string, Field>} fields
- * @param {(texts: Record<string, string>) => Promise<unknown>} save
+ * @param {(texts: Record<string, string>) => Promise<unknown>} save Returns false if the form is still needed.
  * @param {HTMLElement} [more] Below the fields.
  * @returns {HTMLFormElement}
  */
@@ -22,7 +22,8 @@ export function form(done, fields, save, more) {
     write(warning, "");
     submit.disabled = true;
     try {
-      await save(Object.fromEntries([...data].map(([name, value]) => [name, `${value}`.trim()])));
+      const texts = Object.fromEntries([...data].map(([name, value]) => [name, `${value}`.trim()]));
+      submit.disabled = await save(texts) !== false;
     } catch (error) {
       submit.disabled = false;
       write(warning, reason(error));

@@ -5,9 +5,10 @@
  */
 
 import { randomName } from "../client/stonepot.js";
-import { call, request } from "./http.js";
+import { call, Refused, request } from "./http.js";
+import { guest, knownSecret, newSecret } from "./secret.js";
 
-/** @import { Refused } from "./http.js" */
+export { guest };
 
 /**
  * An invitation for others.
@@ -33,6 +34,7 @@ import { call, request } from "./http.js";
  * @property {string} [table] Where its party has moved to.
  * @property {number} [at] When it was issued.
  * @property {string} [circle] The circle, if they joined as one of its members.
+ * @property {string} [memberId] Their membership, with which the server keeps their dietary note.
  * @property {string} [circleName] What the people are called whose order they have opened.
  * @property {string} [guest] The secret of the device from which it was taken over.
  */
@@ -43,24 +45,12 @@ import { call, request } from "./http.js";
 const lifetime = 11 * 3600 * 1000;
 
 const keys = {
-  guest: "stonepot:guest",
   name: "stonepot:name",
   /** @param {string} room */
   entry: (room) => `stonepot:entry:${room}`,
   /** @param {string} tenant */
   own: (tenant) => `stonepot:me:${tenant}`,
 };
-
-/** The secret by which the server recognizes this browser. */
-export function guest() {
-  const known = localStorage.getItem(keys.guest);
-  if (known) return known;
-  const made = randomName() + randomName();
-  localStorage.setItem(keys.guest, made);
-  return made;
-}
-
-export const hasSecret = () => localStorage.getItem(keys.guest) !== null;
 
 /**
  * Sends requests below a restaurant's path, as this browser and as the customer whose link it has.
@@ -69,8 +59,8 @@ export const hasSecret = () => localStorage.getItem(keys.guest) !== null;
  * @param {string} [secret]
  * @returns {import("../client/requests.js").Send}
  */
-export const ofVisitor = (tenant, secret = guest()) => (path, { body, method = body ? "POST" : "GET", key } = {}) => {
-  const headers = new Headers({ authorization: `Bearer ${secret}` });
+export const ofVisitor = (tenant, secret) => async (path, { body, method = body ? "POST" : "GET", key } = {}) => {
+  const headers = new Headers({ authorization: `Bearer ${secret ?? await knownSecret() ?? guest()}` });
   const link = ownCode(tenant);
   if (link) headers.set("stonepot-customer-link", link);
   if (key) headers.set("idempotency-key", key);
@@ -80,6 +70,15 @@ export const ofVisitor = (tenant, secret = guest()) => (path, { body, method = b
     body: body && JSON.stringify(body),
   });
 };
+
+/**
+ * The same for looking, which leaves nothing in a browser that has no secret yet.
+ *
+ * @param {string} tenant
+ * @returns {import("../client/requests.js").Send}
+ */
+export const ofReader = (tenant) => async (path, options) =>
+  ofVisitor(tenant, await knownSecret() ?? newSecret())(path, options);
 
 /**
  * The name of this browser's user; undefined if they have not given one.
@@ -100,6 +99,7 @@ export function ownName(name) {
  * @returns {Promise<Entry>}
  */
 export async function enter(asked, tenant, secret) {
+  await knownSecret();
   /** @type {Entry} */
   let entry;
   try {
@@ -112,7 +112,7 @@ export async function enter(asked, tenant, secret) {
   }
   // Members of a circle may open an invitation to its order and already take part.
   const known = entryTo(entry.sessionId, entry.tenantId);
-  if (known.circle) return known;
+  if (known.circle) entry = { ...known, memberId: entry.memberId };
   keep(entry);
   return entry;
 }
@@ -130,11 +130,11 @@ export function keep(entry) {
  * @param {Omit<Entry, "roomUrl">} other
  * @param {string} tenantId
  */
-export function adopt({ sessionId, participantId, table, at = 0, circle, circleName, guest }, tenantId) {
+export function adopt({ sessionId, participantId, table, at = 0, circle, circleName, memberId, guest }, tenantId) {
   if (!/^[\w.:~-]+$/.test(sessionId) || localStorage.getItem(keys.entry(sessionId))) return;
   const { roomUrl } = entryTo(sessionId, tenantId);
   const expiredAt = Math.min(at, Date.now() - lifetime - 1);
-  keep({ tenantId, sessionId, participantId, roomUrl, table, at: expiredAt, circle, circleName, guest });
+  keep({ tenantId, sessionId, participantId, roomUrl, table, at: expiredAt, circle, circleName, memberId, guest });
 }
 
 /**
@@ -202,14 +202,33 @@ export const firstRound = (room) => room.replace(/^(table-.*):\d+$/, "$1");
  * @returns {Promise<Entry>}
  */
 export async function placeIn(room, tenant) {
+  const secret = await knownSecret();
   const prefix = keys.entry("");
   const rounds = Object.keys(localStorage).filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length)).filter((other) => firstRound(other) === firstRound(room));
   if (rounds.length > 0 && !rounds.includes(room)) {
     const { invitation, guest } = entryTo(rounds[0], tenant);
     keep({ ...await enter({ sessionId: room }, tenant, guest), invitation });
+  } else if (secret && rounds.length === 0 && !localStorage.getItem(`stonepot:order:${room}`)) {
+    await recoverPlace(room, tenant).catch((error) => {
+      if (!(error instanceof Refused) || !noPlace.test(error.code)) throw error;
+    });
   }
   return entryTo(room, tenant);
+}
+
+/** After these refusals the room itself says whether a stranger may enter. */
+const noPlace = /^(not_|no_|invalid_)|_not_found$/;
+
+/** Asks for a place that the storage has lost, or that a member has on another device. @param {string} room @param {string} tenant */
+async function recoverPlace(room, tenant) {
+  /** @type {{ circles: import("../client/api.d.ts").VisitorCircle[] }} */
+  const { circles } = await ofVisitor(tenant)("/circles/search", { body: { sessionIds: [] } });
+  for (const { id, runningOrder, orders } of circles) {
+    if (runningOrder?.sessionId === room && !runningOrder.hasJoined) return enterCircle(tenant, id);
+    if ([runningOrder, ...orders].some((order) => order?.sessionId === room)) return returnToOrder(tenant, id, room);
+  }
+  return enter({ sessionId: room }, tenant);
 }
 
 /** @param {Entry} entry */

@@ -22,6 +22,24 @@ export function keepContact(contact) {
   else localStorage.removeItem(keys.contact);
 }
 
+/**
+ * A contact with this browser's own address and rider's note in place of another member's.
+ *
+ * @param {Contact} contact
+ * @param {Contact} [borrowed] Has the other member's.
+ * @returns {Contact}
+ */
+export function withoutBorrowed(contact, borrowed) {
+  const { deliveryAddress, note } = isSameAddress(contact, borrowed) ? ownContact() ?? {} : contact;
+  return { ...contact, deliveryAddress, note: note === borrowed?.note ? undefined : note };
+}
+
+/** @param {Contact} [contact] */
+const streetOf = (contact) => contact?.deliveryAddress?.street?.trim().toLowerCase();
+
+/** By their streets, as on the server. @param {Contact} [one] @param {Contact} [other] */
+export const isSameAddress = (one, other) => Boolean(streetOf(one)) && streetOf(one) === streetOf(other);
+
 /** The next page in this tab puts these dishes into a cart, at present prices. @param {Again[]} items */
 export const keepDishes = (items) => sessionStorage.setItem(keys.again, JSON.stringify({ items }));
 

@@ -70,7 +70,7 @@ export class Session {
     const url = new URL(entry.roomUrl, location.href);
     url.search = "";
     this.room = new PageRoom(url, { participant: this.me, token: () => token(entry) });
-    this.dietaryNote = new DietaryNote(restaurant.tenant, this.room);
+    this.dietaryNote = new DietaryNote(restaurant.tenant, this.room, entry);
     pending(this.#hear());
     this.room.on("refused", ({ operation, error }) => {
       // The host's own dialog asks again.
@@ -148,10 +148,15 @@ export class Session {
     await this.#hear();
     if (!room.isKnown) return this.#staysOut();
     // An order started here has its room as its circle. Others may be for members and their guests.
-    if (room.order && room.order.circleId !== room.name) await introduce(this.entry, name);
-    // Not awaited: the next operation follows it in any case.
+    const introducing = room.order && room.order.circleId !== room.name && introduce(this.entry, name);
     const isFirst = !room.order;
-    room.join({ tenantId: this.restaurant.tenant, circleId: room.order?.circleId ?? room.name, name });
+    const join = () =>
+      room.join({ tenantId: this.restaurant.tenant, circleId: room.order?.circleId ?? room.name, name });
+    // The join is not awaited: the next operation follows it in any case.
+    if (introducing) {
+      this.dietaryNote.waitFor(introducing.then(join));
+      await introducing;
+    } else join();
     if (isFirst) this.shareByDish();
     return true;
   }

@@ -1,3 +1,4 @@
+import { onlookers } from "../client/bill.js";
 import { bill, missing, shares, toMajor, toMinor } from "../client/stonepot.js";
 import { face } from "../people/people.js";
 import { button, list, make, write } from "../shared/dom.js";
@@ -24,6 +25,7 @@ const parts = /** @type {const} */ ({ custom: "amounts", percentage: "percentage
  * @property {string} name
  * @property {number} [amount] Their share; missing while the shares do not add up.
  * @property {string} [payerId] Who pays for them.
+ * @property {boolean} [isOnlooker]
  */
 
 /**
@@ -50,11 +52,13 @@ export const divide = ({ room, me }) =>
       const order = /** @type {Order} */ (room.order);
       const { currency, splitType, splitDetails } = order;
       const owed = new Map(shares(order).map(({ participantId, amount }) => [participantId, amount]));
+      const excluded = onlookers(order).map(({ id }) => id);
       const people = order.participants.map(({ id, name }) => ({
         id,
         name,
         amount: missing(order) === 0 ? toMajor(owed.get(id) ?? 0, currency) : undefined,
         payerId: order.payers?.find(({ participantId }) => participantId === id)?.payerId,
+        isOnlooker: excluded.includes(id),
       }));
       return { currency, total: toMajor(bill(order).total, currency), splitType, splitDetails, people };
     },
@@ -82,6 +86,11 @@ class SplitForm {
   #rest = make("p.rest", { role: "status" });
   #people = make("ul.payers");
   #refused = make("p.warning", { role: "alert", hidden: true });
+  /** The radio button may be checked already. */
+  #amongAll = button(words.splitAmongAll, () => {
+    this.element.querySelector("[value=equal]").checked = true;
+    this.#choose("equal");
+  });
   #bill;
 
   /** @param {Divisible} divisible */
@@ -106,6 +115,7 @@ class SplitForm {
       this.#people,
       this.#rest,
       this.#refused,
+      this.#amongAll,
       button(words.payForAll, () => this.#payForAll()),
     );
     this.draw();
@@ -169,11 +179,13 @@ class SplitForm {
     /** @param {string} id */
     const nameOf = (id) => people.find((person) => person.id === id)?.name ?? "";
     this.#showLack();
+    this.#amongAll.hidden = !people.some(({ isOnlooker }) => isOnlooker);
     list(this.#people, people, ({ id }) => id, (person) => this.#row(person), (row, person) => {
       const { id, name, payerId: payer } = person;
       const [, who, field, treat, amount] = row.children;
       write(who.children[0], id === me ? words.you : name);
-      write(who.children[1], payer ? (payer === me ? words.youPay : words.paidBy(nameOf(payer))) : "");
+      const note = person.isOnlooker ? words.isOnlooker : "";
+      write(who.children[1], payer ? (payer === me ? words.youPay : words.paidBy(nameOf(payer))) : note);
       treat.hidden = isTyped || id === me;
       treat.setAttribute("aria-pressed", `${payer === me}`);
       field.hidden = !isTyped;

@@ -6,6 +6,7 @@
 
 import { nextOrder, visits } from "../client/visits.js";
 import { enter, entryTo, guest, ofVisitor } from "../shared/entry.js";
+import { forgetSecret } from "../shared/secret.js";
 import { readStorage } from "../shared/text.js";
 
 /**
@@ -90,5 +91,6 @@ export async function forget(tenant, goesOn) {
       if (key.startsWith("stonepot:") && !notOfGuests.test(key)) storage.removeItem(key);
     }
   }
+  await forgetSecret();
   return true;
 }

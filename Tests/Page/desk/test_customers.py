@@ -97,7 +97,7 @@ def test_a_manager_sees_a_circle_removes_a_member_and_closes_it(desk, staff):
     page.goto(f"{desk.url}/at/t/desk#customers")
     press(page, "Family and friends groups")
     page.get_by_role("button", name="<i>Home</i>").click()
-    expect(page.locator(".circle-members li")).to_contain_text(["Guest · owner", "9876543211 · invited"])
+    expect(page.locator(".circle-members li")).to_contain_text(["Guest · owner", "9876543211 · invited by a guest"])
     expect(page.locator(".past")).to_contain_text("₹45")
     check(page)
     press(page, "Remove: Ravi")

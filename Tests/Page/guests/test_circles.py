@@ -1,11 +1,15 @@
 """What the owner and the members of a circle do with it."""
 
 import json
+import re
+import sqlite3
+import time
+from contextlib import closing
 
 from playwright.sync_api import expect
 
 from conftest import Person, Server, check, press, until
-from inn import Inn, place
+from inn import Inn, entry, payment, place
 from push_service import PushService
 
 
@@ -158,3 +162,161 @@ def test_a_dish_that_is_tapped_while_the_circles_order_opens_goes_into_it(serve,
     until(lambda: asha.page.evaluate("true") and held)[0].continue_()
     expect(asha.page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
     asha.wait_for_dish("Dal")
+
+
+def wipe(one: Person, server: Server) -> None:
+    """As Safari does after a week. An order's page would store something as it closes."""
+    one.page.goto(f"{server.url}/healthz")
+    one.page.evaluate("localStorage.clear(), sessionStorage.clear()")
+
+
+def test_the_cookie_finds_a_member_again_until_they_are_forgotten(serve, person):
+    server = Inn(serve).server
+    asha, ravi = person("Asha"), person("Ravi")
+    page, menu, link = ravi.page, f"{server.url}/at/t/", create(server, asha)
+    for url in [link, menu]:
+        ravi.open(url)
+    assert not ravi.context.cookies()
+    join(ravi, link)
+    # As in a browser that has joined before there was a cookie.
+    ravi.context.clear_cookies()
+    ravi.open(menu)
+    press(page, "Order with Family")
+    expect(page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
+    order, seat = page.url, entry(ravi)
+
+    wipe(ravi, server)
+    page.route("**/page/secret", lambda route: route.abort())
+    ravi.open(menu)
+    ravi.add("Dal")
+    expect(page.locator(".toast")).to_be_visible()
+    page.unroute("**/page/secret")
+    for url in [order, f"{menu}me?circle={seat['circle']}"]:
+        page.goto(url)
+        expect(page.get_by_role("heading", name="Ordering with Family")).to_be_visible()
+        assert entry(ravi)["participantId"] == seat["participantId"]
+        wipe(ravi, server)
+    for url in [menu, link]:
+        wipe(ravi, server)
+        ravi.open(url)
+        expect(page.get_by_role("button", name="Back to Family")).to_be_visible()
+
+    requests = re.compile("/page/secret|/device$")
+    page.route(requests, lambda route: route.abort())
+    press(page, "Forget me on this device")
+    press(page, "Forget me")
+    expect(page.get_by_role("dialog")).to_contain_text("You have not left your groups")
+    press(page, "Forget me")
+    expect(page.locator(".groups")).to_contain_text("Make a group")
+    wipe(ravi, server)
+    page.unroute(requests)
+    ravi.open(f"{menu}me")
+    expect(page.locator(".groups")).to_contain_text("Make a group")
+
+
+def test_a_second_browser_becomes_the_same_member_only_by_a_code(serve, person):
+    server = Inn(serve).server
+    asha, app, twin = person("Asha"), person("Asha"), person("Mum")
+    asha.page.add_init_script("delete window.PushManager; navigator.standalone = false")
+    link = create(server, asha)
+    expect(asha.page.locator(".groups")).to_contain_text("Add to Home Screen")
+
+    def enter(one: Person, button: str, text: str | None = None) -> None:
+        if not text:
+            press(asha.page, "Use on another device")
+            text = asha.page.locator(".device-code").inner_text()
+            press(asha.page, "Close")
+        press(one.page, button)
+        one.page.get_by_label("Code or link").fill(text)
+        press(one.page, "Continue")
+
+    app.open(f"{server.url}/at/t/me")
+    enter(app, "Enter a code", f"Asha invites you: {link}")
+    app.page.get_by_label("Your name").fill("Asha")
+    press(app.page, "Join group")
+    enter(app, "Yes, enter a code or link")
+    expect(app.page.locator(".circles")).to_contain_text("Only you so far")
+
+    join(twin, link)
+    twin.expects(409)
+    enter(twin, "Enter a code")
+    press(twin.page, "Both are me")
+    expect(twin.page.locator(".circles")).to_contain_text("Only you so far")
+    enter(twin, "Enter a code")
+    expect(twin.page.get_by_text("Nothing has changed")).to_be_visible()
+
+
+def test_an_address_stays_its_authors_and_an_onlooker_pays_nothing(serve, person):
+    inn = Inn(serve)
+    inn.ask("PATCH", "/settings", {"service": {"orderTypes": ["delivery"]}})
+    asha, ravi = person("Asha"), person("Ravi")
+    link, own = create(inn.server, asha), f"{inn.server.url}/at/t/me"
+
+    def order(one: Person, hint: str, **fields: str) -> None:
+        press(one.page, "Order with Family")
+        one.add("Dal")
+        one.wait_for_dish("Dal")
+        one.page.locator("button.where").click()
+        for name, text in fields.items():
+            one.page.locator(f"input[name={name}]").fill(text)
+        expect(one.page.get_by_role("dialog")).to_contain_text(hint)
+        press(one.page, "Save")
+        expect(one.page.get_by_role("dialog")).to_have_count(0)
+
+    order(asha, "Only you and the restaurant", street="7 Lake View", note="Door code", phone="9000012345")
+    place(asha)
+    inn.order()
+    join(ravi, link)
+    asha.open(own)
+    press(asha.page, "Members")
+    asha.page.get_by_role("switch", name="Show to Ravi", checked=False).click()
+    check(asha.page)
+    order(ravi, "Asha shares this address", phone="9000012346")
+    assert json.loads(ravi.page.evaluate("localStorage['stonepot:contact']")).keys() == {"name", "phone"}
+
+    press(asha.page, "Delete my address")
+    press(asha.page, "Delete")
+    expect(asha.page.locator(".members")).to_be_visible()
+    ravi.page.locator("button.where").click()
+    expect(ravi.page.locator("input[name=street]")).to_have_value("")
+    expect(ravi.page.get_by_role("dialog")).to_contain_text("Asha can see this address")
+    press(ravi.page, "Close")
+
+    asha.open(ravi.page.url)
+    expect(asha.cart).to_contain_text("You have no share")
+    press(ravi.page, "Checkout")
+    ravi.page.get_by_role("alert").filter(has_text="Asha would pay nothing").get_by_role("button").click()
+    press(ravi.page, "Same share for all")
+    expect(asha.cart.locator(".share output")).to_have_text("₹100")
+
+
+def test_an_old_share_is_paid_after_leaving_and_without_its_room(serve, person):
+    inn = Inn(serve)
+    inn.takes("till")
+    server, asha, ravi = inn.server, person("Asha"), person("Ravi")
+    join(ravi, create(server, asha))
+    press(ravi.page, "Order with Family")
+    ravi.add("Dal")
+    ravi.wait_for_dish("Dal")
+    asha.begin(server, "Dal")
+    for number, one in enumerate([asha, ravi], 1):
+        place(one)
+        inn.order(number)
+        one.open(f"{server.url}/at/t/me")
+    press(ravi.page, "Members")
+    press(ravi.page, "Leave")
+    expect(ravi.page.get_by_role("dialog")).to_contain_text("Leave Family?")
+    press(ravi.page, "Leave")
+    expect(ravi.page.locator(".groups")).to_contain_text("Make a group")
+
+    server.kill()
+    with closing(sqlite3.connect(server.folder / "stonepot.sqlite")) as store:
+        store.executescript("DELETE FROM journal; DELETE FROM snapshots; DELETE FROM timers; DELETE FROM rooms")
+    server.start()
+    for one in [ravi, asha]:
+        one.context.clock.set_system_time(time.time() + 40 * 86400)
+        one.page.reload()
+        one.page.get_by_role("link", name="Pay ₹200").first.click()
+        expect(one.page.get_by_role("heading", name="An earlier order")).to_be_visible()
+        press(one.page, "Pay ₹200")
+        expect(payment(one)).to_contain_text("counter")

@@ -68,11 +68,11 @@ async function show(id, member) {
     make(
       "ul.circle-members",
       null,
-      peopleOf(circle).map(({ id, name = "", phone, role, status }) => {
+      peopleOf(circle).map(({ id, name = "", phone, role, status, needsAcceptance }) => {
         const notes = [
           phone ?? words.circleGuest,
           role === "owner" && words.circleOwner,
-          status === "invited" && words.circleInvited,
+          status === "invited" && (needsAcceptance ? words.circlePending : words.circleInvited),
         ];
         const title = `${words.removeMember}: ${name}`;
         const remove = change(title, words.removeMemberMeans, words.removeMember, `/memberships/${id}`, "DELETE");

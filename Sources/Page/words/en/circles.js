@@ -98,6 +98,29 @@ export default {
   joinGroup: "Join group",
   /** @param {string} circle */
   joinedCircle: (circle) => `You are in ${circle}`,
+  /** @param {string} name @param {string} circle */
+  nameTaken: (name, circle) => `${name} is in ${circle} already. Is that you?`,
+  continueByCode:
+    "Then get a code where you joined, perhaps inside WhatsApp: open My orders there, and tap “Use on another device”.",
+  continueByLink: "Or ask the group's owner for your “Link for a new phone”, under Members.",
+  isMe: "Yes, enter a code or link",
+  isNotMe: "No, join as another person",
+  /** @param {string} name */
+  takesPlaceOf: (name) => `This link is only for ${name}. Their other devices lose access to the group.`,
+  mergeTitle: "You are another member here. Merge the two?",
+  /** @param {string} own @param {string} other */
+  mergeWith: (own, other) => `You joined here as ${own}. Merge with the member ${other}?`,
+  mergeMeans:
+    "The two become one member. Whoever made this code or link can get your rights in the group, your address and your allergy note.",
+  mergeWarning: "Continue only if both are you. It cannot be undone.",
+  merge: "Both are me",
+  cannotMerge: "Nothing has changed. You are this member here already, or the two have different phone numbers.",
+  yourAddress: "Your address in this group",
+  /** @param {string} name */
+  showTo: (name) => `Show to ${name}`,
+  hiddenAddress: "It was entered on an earlier phone, and is not shown here. Members who could see it still can.",
+  withdrawAddress: "Delete my address",
+  withdrawMeans: "It is removed from the group, its running order and this device. Placed orders keep it.",
   isYou: "You",
   isOwner: "Owner",
   isInvited: "Invited",
@@ -122,11 +145,15 @@ export default {
   newDeviceHint: "Ordered here on another device? Bring your groups and orders over with a code.",
   enterCode: "Enter a code",
   enterCodeHint: "On your other device, open My orders and tap “Use on another device”.",
-  deviceCode: "Code",
+  deviceCode: "Code or link",
+  pasteLinkHint: "Or paste an invitation's link.",
+  foreignLink: "This is no code or link of this restaurant. Copy the whole link.",
   useCode: "Continue",
   linkDeviceTitle: "Bring your groups and orders to this device?",
   linkDeviceMeans: "Continue only if you made this code yourself, on your other device.",
   deviceLinked: "Your groups and orders are on this device now",
+  linkedWithoutCircles: "Your details and orders are on this device now. The other one has no groups.",
+  nothingToBring: "Nothing has changed: the other device has nothing new for this one.",
   dietaryNoteTooLong:
     "Your groups and orders are here, but your allergy note did not fit. Please check it in your cart.",
   getLink: "Get my link by message",

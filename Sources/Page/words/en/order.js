@@ -12,6 +12,8 @@ export default {
   dietaryExample: "Allergic to peanuts",
   dietaryHint:
     "The kitchen reads this with each of your dishes, and this phone remembers it. Only the staff can tell you whether a dish is suitable.",
+  dietaryInCircle:
+    "Your group remembers it for your next orders, until you remove it. Others in the order can read it.",
   saveDietaryNote: "Save",
   pickOne: "Select 1",
   /** @param {number} least @param {number} most */
@@ -36,6 +38,16 @@ export default {
   contact_phone: "Phone number",
   contact_note: "Delivery instructions (optional)",
   detailsHint: "Only you and the restaurant see this. It is saved on this device for next time.",
+  sharedInCircles: "If you order to it with a group, its members see the address and the note too.",
+  /** @param {string} names */
+  addressSeenBy: (names) => `${names} can see this address and its note in later orders.`,
+  sharedHint:
+    "After ordering, change that under My orders, Members. Only the restaurant sees your number. All is saved on this device.",
+  /** @param {string} name */
+  addressOf: (name) => `${name} shares this address with you.`,
+  borrowedHint: "It is not saved on this device. Only the restaurant sees your number.",
+  noSharedAddress:
+    "Enter the address. If another member has one saved, they can show it to you for next time, under My orders, Members.",
   needsCountryCode: "Begin your phone number with + and your country’s code.",
   pickUpInstead: "Switch to takeaway",
   forgetDetails: "Remove saved details",
@@ -117,6 +129,9 @@ export default {
   payForAll: "I'll pay for everyone",
   /** @param {string} names */
   paysNothing: (names) => `${names} would pay nothing`,
+  isOnlooker: "Only looking",
+  youLookOn: "You have no share until you add a dish or say that you are done.",
+  splitAmongAll: "Same share for all",
   splitStays: "The amounts don't add up, so the split has not changed.",
   treat: "I'll pay",
   /** @param {string} name */
@@ -174,8 +189,11 @@ export default {
   notice_due: "my payment is due",
   notice_ready: "the order is ready",
   notAllowed: "Notifications are blocked. Allow them in your browser's settings for this site.",
+  earlierOrder: "An earlier order",
   keepOpen: "Keep this page open to follow your order.",
   pushesNeedHTTPS: "Notifications are not available on this page.",
+  pushesNeedHomeScreen:
+    "For notifications, tap Share in Safari, then “Add to Home Screen”. If your groups or orders are missing there, tap “Use on another device” in My orders here, and enter the code there.",
   noPushes: "Notifications are not available right now",
 
   // The host

@@ -14,6 +14,7 @@ export default {
   circleClosed: "Closed",
   circleGuest: "Guest",
   circleOwner: "owner",
+  circlePending: "invited by a guest, no member until they accept",
   circleInvited: "invited",
   removeMember: "Remove",
   removeMemberMeans: "They leave the group and its running order at once, and the group's links stop working.",

@@ -14,6 +14,7 @@ export default {
   circleClosed: "बंद",
   circleGuest: "मेहमान",
   circleOwner: "एडमिन",
+  circlePending: "मेहमान ने बुलाया है, हाँ कहने तक सदस्य नहीं",
   circleInvited: "बुलाया गया",
   removeMember: "हटाएँ",
   removeMemberMeans: "ये तुरंत ग्रुप और उसके चालू ऑर्डर से हट जाएँगे, और ग्रुप के लिंक बंद हो जाएँगे।",
