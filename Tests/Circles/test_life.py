@@ -22,6 +22,9 @@ def step(world: World, missing: set[str]) -> None:
     # What has not happened yet is preferred, more so as the run goes on.
     urgency = 200 * (len(world.steps) / MIN_STEPS) ** 4
     weights = [weight + (urgency if name in missing else 0) for name, (*_, weight) in ACTIONS.items()]
+    if len(world.steps) > MIN_STEPS:
+        # What is still missing needs a rare action first.
+        weights = [urgency if name in missing else 1 for name in ACTIONS]
     (name,) = world.random.choices(list(ACTIONS), weights)
     function, arguments, _ = ACTIONS[name]
     world.steps.append(f"{len(world.steps)}. {name}:")
