@@ -63,8 +63,9 @@ struct SetupProgramTests {
       let server = try ChildProcess(ChildProcess.stonepot, arguments + ["--run"])
       let first = try await server.line { $0.contains("/setup#") }
       _ = try await server.line { $0 == "  http://127.0.0.1:\(ports[0])" }
-      let guest = Caller(connection: try await RawConnection.open(ports[0]))
       func use(_ output: String, status: Int) async throws {
+        // The server closes a connection that is idle while the commands run.
+        let guest = Caller(connection: try await RawConnection.open(ports[0]))
         let code = try #require(output.firstMatch(of: /setup#(\w+)/)).output.1
         _ = try await guest("POST /v1/setup", #"{"code":"\#(code)","name":"Dhaba","ownerName":"Asha"}"#, status: status)
       }
