@@ -316,6 +316,7 @@ schemas:
     properties:
       deliveryAddress?: Address
       note?: {type: string, description: For the rider.}
+      isHidden?: {type: boolean, description: True if it was entered before a link for a new phone. It can only be deleted then.}
       sharedWith: {type: array, items: string, description: The ids of the members to whom it is offered.}
 
   VisitorCircle:

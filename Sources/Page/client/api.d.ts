@@ -1731,6 +1731,8 @@ export type MemberAddress = {
   "deliveryAddress"?: Address;
   /** For the rider. */
   "note"?: string;
+  /** True if it was entered before a link for a new phone. It can only be deleted then. */
+  "isHidden"?: boolean;
   /** The ids of the members to whom it is offered. */
   "sharedWith": string[];
 };

@@ -143,11 +143,13 @@ extension RecordTransaction {
     let (tenant, phone, pseudonym) = (customer.tenant, customer.phone, redaction.pseudonym)
     try eraseFromCalls(try eraseContacts(of: customer, as: pseudonym), tenant, as: pseudonym)
     var guestSeats: [Circle.Seat] = []
-    for (circle, member) in try memberships(tenant, of: phone) {
+    let memberships = try memberships(tenant, of: phone)
+    for (circle, member) in memberships {
       guard member.phone != nil else {
         // The guest may be somebody else, who has typed the number or opened the link.
         try changeCircle(tenant, circle.id) { $0.change(member, at: now) { $0.name = Redaction.guest } }
-        if circle[phone] == nil, try eraseProfile(ofGuest: member, in: circle) {
+        let candidates = memberships.filter { $0.circle.id == circle.id }.map(\.member)
+        if circle.isLikely(member, customer, among: candidates), try eraseProfile(ofGuest: member, in: circle) {
           guestSeats += try seats(of: member, in: circle) + [member.origin].compactMap(\.self)
         }
         continue
@@ -223,6 +225,21 @@ extension RecordTransaction {
       token = next.next
     } while token != nil
     return entries
+  }
+}
+
+extension Circle {
+  /// Whether a guest who has used a customer's number is that customer. Relatives type each other's numbers, and must not lose
+  /// their allergy note for it.
+  ///
+  /// - Parameter candidates: all members who have used the number.
+  fileprivate func isLikely(_ guest: Member, _ customer: Customer, among candidates: [Member]) -> Bool {
+    func hasTheName(_ member: Member) -> Bool {
+      member.name.split(separator: " ").first.map { String($0).folded }
+        == customer.name.split(separator: " ").first.map { String($0).folded }
+    }
+    if hasTheName(guest) { return true }
+    return !activeMembers.contains(where: hasTheName) && activeMembers.first(where: candidates.contains) == guest
   }
 }
 

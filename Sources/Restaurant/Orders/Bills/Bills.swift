@@ -139,7 +139,13 @@ extension BillService {
         try records.expectBillView(state.tenant, id)
         return try records.bill(state.tenant, id)
       }
-      guard let bill = try own ?? records.sitting(of: room, for: person)?.bill else { throw RecordRejection.noBill }
+      var bill = try own ?? records.sitting(of: room, for: person)?.bill
+      if bill == nil, state == nil, let person {
+        // A share outlives its room.
+        bill = try records.select(OrderBill.self, "WHERE id = $1", records.orderID(notedAs: room.name))
+          .map(records.withParts).first { $0.people.contains(person) }
+      }
+      guard let bill else { throw RecordRejection.noBill }
       return try records.view(of: bill)
     }
   }

@@ -51,8 +51,8 @@ extension CartService {
   ///
   /// - Returns: nil if no order is running, and none may be started.
   func admit(_ request: CircleOrderRequest, mayStart: Bool) async throws -> CircleAdmission? {
-    let (orderID, customerID) = (directory.makeID(), ParticipantID(directory.makeID()))
-    guard let newRoom = RoomID(orderID) else { preconditionFailure("'\(orderID)' is not a room's name") }
+    let newRoom = if case .circle = request.target, mayStart { directory.makeRoomID() } else { RoomID?.none }
+    let customerID = ParticipantID(directory.makeID())
     return try await directory.writeNow(request.tenant) { records, now in
       let (circle, member) = try membership(for: request, in: records, at: now)
       try records.importProfiles(of: circle)
@@ -71,7 +71,7 @@ extension CartService {
         if request.visitor != nil, let room = try records.runningRoom(of: circle, at: now) {
           return try seating.seat(amongGuestsIn: room)
         }
-        return mayStart ? try seating.start(kind, in: newRoom, hasQuotas: directory.hasGuestQuotas) : nil
+        return try newRoom.map { try seating.start(kind, in: $0, hasQuotas: directory.hasGuestQuotas) }
       }
     }
   }

@@ -69,7 +69,8 @@ extension OwnCircles {
       let order = try records.collaborativeOrder(circle.tenant, room.name).flatMap { $0.circle == id ? $0 : nil }
       if let order, order.status == .finalized {
         let customer = try visitor.customer.flatMap { try records.participant($0.phone, of: order) }
-        let own = [participant, Entry.participant(in: room, key: visitor.key), customer?.id].compactMap(\.self)
+        let seat = try records.seats(in: room).first { $0.value == member?.id }?.key
+        let own = [participant, seat, Entry.participant(in: room, key: visitor.key), customer?.id].compactMap(\.self)
         if let debtor = try own.first(where: { try Receipt(order, for: $0, in: records)?.owed ?? .zero > .zero }) {
           return CirclePlace(circle: circle, room: room, participant: debtor)
         }
@@ -123,14 +124,14 @@ extension RecordTransaction {
     guard let last = try placedOrders(of: circle, size: 1, after: nil).entries.first?.state else { return defaults }
     let isEqual = last.split == .equal
     defaults.split = try supports(.memberProfiles) ? .remembered(isEqual: isEqual) : isEqual ? .equal : .itemized
-    let address = try addresses(in: circle).visible(to: host).first?.entered.contact
+    let address = try addresses(in: circle).visible(to: host).first?.contact
     var type = last.fulfilment?.type ?? .dineIn
     guard type != .dineIn || address != nil else { return defaults }
     // Only an order with a type can offer the address.
     if address != nil, try !settings(of: circle.tenant).service.orderTypes.contains(type) { type = .delivery }
     // Members do not see each other's numbers.
     let own = try profile(of: host, in: circle).contact.flatMap(contact(withID:)).flatMap {
-      $0.isHidden ? nil : $0.contact
+      try isShown($0, to: host, of: circle) ? $0.contact : nil
     }
     let contact = Contact(
       name: own?.name ?? host.name, phone: own?.phone, address: address?.address, note: address?.note)

@@ -63,18 +63,18 @@ extension RecordTransaction {
   /// A member's seats in all of the circle's orders.
   package func seats(of member: Circle.Member, in circle: Circle) throws -> [Circle.Seat] {
     try run(Circle.seatsOfMember, circle.id, member.id, circle.tenant, member.phone?.text ?? "")
-      .map { try Circle.Seat(room: $0["room"], participant: $0["participant"]) }
+      .map(Circle.Seat.init(row:))
   }
 
-  /// The ids of the orders in which a member has something to pay, newest first.
-  func unpaidOrders(of member: Circle.Member, in circle: Circle, limit: Int) throws -> [String] {
-    try values(
-      String.self,
+  /// The seats for which a member has something to pay, newest first.
+  func unpaidSeats(of member: Circle.Member, in circle: Circle, limit: Int) throws -> [Circle.Seat] {
+    try run(
       """
-      SELECT b.id FROM (\(Circle.seatsOfMember)) AS s CROSS JOIN bills b WHERE b.id = s.room AND b.status || '' = 'open'
+      SELECT s.room, s.participant FROM (\(Circle.seatsOfMember)) AS s CROSS JOIN bills b WHERE b.id = s.room AND b.status || '' = 'open'
         AND (SELECT sum(amount) FROM ledger WHERE bill = b.id AND account = 'person/' || s.participant) > 0
       ORDER BY b.created_at DESC LIMIT $5
-      """, circle.id, member.id, circle.tenant, member.phone?.text ?? "", limit)
+      """, circle.id, member.id, circle.tenant, member.phone?.text ?? "", limit
+    ).map(Circle.Seat.init(row:))
   }
 
   /// The guests in circles whom an order connects with this customer, by a link or a typed number.
@@ -90,6 +90,10 @@ extension RecordTransaction {
       """, tenant, phone
     ).map { try ($0["circle"], $0["member"]) }
   }
+}
+
+extension Circle.Seat {
+  fileprivate init(row: RecordRow) throws { try self.init(room: row["room"], participant: row["participant"]) }
 }
 
 extension Circle {

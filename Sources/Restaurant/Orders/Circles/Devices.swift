@@ -93,6 +93,7 @@ extension OwnCircles {
       try !$0.run("SELECT id FROM device_codes WHERE id = $1", id).isEmpty
     }
     guard isKnown else { throw unknown }
+    try await updateRunningOrders { try $0.circles(of: visitor) }
     let (sealed, count, merges) = try await directory.write(visitor.tenant) { records in
       let rows = try records.run("DELETE FROM device_codes WHERE id = $1 RETURNING browser, sealed, expires_at", id)
       guard let row = rows.first, now < (try row["expires_at"] as Timestamp) else { throw unknown }
@@ -156,7 +157,7 @@ extension RecordTransaction {
     for twin in twins where twin.id != member.id && before.status == .active {
       try circle.merge(twin, into: circle.requireMember(id: member.id), isConfirmed: isConfirmed, at: now)
       seats.append(try runningSeat(of: twin, in: before, at: now))
-      try merge(twin, into: member, of: before)
+      try merge(twin, into: member, of: before, isTrusted: isConfirmed)
     }
     try circle.add(browser: visitor.browser, to: member, at: now)
     try update(circle, from: before)

@@ -25,19 +25,33 @@ extension RecordTransaction {
       }
       let canHide = try supports(.memberProfiles)
       for seat in try seats(of: member, in: circle) where hadAccepted {
-        let hidden = try run(
-          "UPDATE order_contacts SET is_hidden = 1 WHERE collaborative_order = $1 AND entered_by = $2 RETURNING id",
-          orderID(notedAs: seat.room.name), seat.participant)
-        if hidden.isEmpty || canHide { try add(seat, to: member, in: circle) } else { endedRooms.append(seat.room) }
+        if try !hideContacts(enteredAt: seat) || canHide {
+          try add(seat, to: member, in: circle)
+        } else {
+          endedRooms.append(seat.room)
+        }
       }
     }
     for room in endedRooms { try run("DELETE FROM circle_seats WHERE room = $1 AND member = $2", room, member.id) }
   }
 
+  /// - Returns: whether there are any.
+  @discardableResult
+  func hideContacts(enteredAt seat: Circle.Seat) throws -> Bool {
+    try !run(
+      "UPDATE order_contacts SET is_hidden = 1 WHERE collaborative_order = $1 AND entered_by = $2 RETURNING id",
+      orderID(notedAs: seat.room.name), seat.participant
+    ).isEmpty
+  }
+
   /// Gives a member the seats, the note and the address of their twin.
   ///
+  /// - Parameter isTrusted: false if only a name says that the member's other browsers are the twin's. They then get no number
+  ///   or address of past orders that they could not see before.
   /// - Throws: `limit_exceeded` if the two notes do not fit into one.
-  package func merge(_ twin: Circle.Member, into member: Circle.Member, of circle: Circle) throws {
+  package func merge(_ twin: Circle.Member, into member: Circle.Member, of circle: Circle, isTrusted: Bool = true)
+    throws
+  {
     try importProfiles(of: circle)
     let (own, theirs) = try (dietaryNote(of: member, in: circle), dietaryNote(of: twin, in: circle))
     let note = (own.noteLines + theirs.noteLines.filter { !own.noteLines.contains($0) }).joined(separator: "\n")
@@ -46,44 +60,72 @@ extension RecordTransaction {
         .limitExceeded, "the two dietary notes have more than \(TextRule.note.maxLength) characters: shorten one first")
     }
     try changeAudiences(in: circle) { _, audience in
-      if audience.contains(twin.id), !audience.contains(member.id) { audience.append(member.id) }
+      if isTrusted, audience.contains(twin.id), !audience.contains(member.id) { audience.append(member.id) }
     }
     let other = try profile(of: twin, in: circle)
     try changeProfile(of: member, in: circle) { profile in
-      (profile.dietaryNote, profile.contact) = (note, other.contact ?? profile.contact)
+      (profile.dietaryNote, profile.noteSeat) = (note, nil)
+      profile.contact = profile.contact ?? other.contact
       guard let used = other.addressUsedAt, used >= profile.addressUsedAt ?? used else { return }
-      // A correction cannot replace its original.
-      guard try profile.address == nil || other.address.flatMap(contact(withID:))?.addressSource == nil else { return }
-      (profile.address, profile.addressUsedAt) = (other.address, used)
+      (profile.address, profile.addressUsedAt, profile.omitsRiderNote) = (other.address, used, other.omitsRiderNote)
     }
     // A customer's seats follow their number.
-    if twin.phone == nil { for seat in try seats(of: twin, in: circle) { try add(seat, to: member, in: circle) } }
+    guard twin.phone == nil else { return }
+    let limit = OwnCircles.maxUnpaidOrders
+    let unpaid = try Set(unpaidSeats(of: twin, in: circle, limit: limit).map(\.room))
+      .subtracting(unpaidSeats(of: member, in: circle, limit: limit).map(\.room))
+    for seat in try seats(of: twin, in: circle) {
+      if !isTrusted, seat.room != circle.activeRoom { try hideContacts(enteredAt: seat) }
+      try add(seat, to: member, in: circle, replacing: unpaid.contains(seat.room))
+    }
   }
 
-  /// A seat that they have in that room stays.
-  private func add(_ seat: Circle.Seat, to member: Circle.Member, in circle: Circle) throws {
+  /// - Parameter replacing: whether a seat that they have in that room gives way.
+  fileprivate func add(_ seat: Circle.Seat, to member: Circle.Member, in circle: Circle, replacing: Bool = false) throws
+  {
     try run(
-      "INSERT INTO circle_seats (room, member, circle, participant) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING",
-      seat.room, member.id, circle.id, seat.participant)
+      """
+      INSERT INTO circle_seats (room, member, circle, participant) VALUES ($1, $2, $3, $4)
+      ON CONFLICT (room, member) DO \(replacing ? "UPDATE SET participant = excluded.participant" : "NOTHING")
+      """, seat.room, member.id, circle.id, seat.participant)
   }
 }
 
 extension OwnCircles {
-  /// Brings a merge into the running order: the member gets both notes, and the twin leaves unless they have dishes or host it.
+  /// Stores the notes that these circles' running orders have reported. After a change of seats, a late report would be lost, or
+  /// would replace two joined notes.
+  func updateRunningOrders(of circles: @escaping @Sendable (any RecordTransaction) throws -> [Circle]) async throws {
+    let now = directory.now()
+    let rooms = try await directory.store.readRecords { records in
+      try circles(records).compactMap { try records.runningRoom(of: $0, at: now) }
+    }
+    for room in rooms { try await orders.update(room) }
+  }
+
+  /// Brings a merge into the running order. Of two seats the member keeps the host's, or else one with dishes, and gets both notes
+  /// there. The other leaves, unless it has dishes, too.
   ///
   /// - Parameter twin: the seat that the twin had in it.
   func finishMerge(in circle: Circle, of visitor: Visitor, twin: Circle.Seat?) async throws {
     let now = directory.now()
     guard let member = circle[visitor],
-      let own = try await directory.store.readRecords({ try $0.runningSeat(of: member, in: circle, at: now) }),
-      let state = try await reachableOrder(in: own.room), !state.status.isTerminal,
-      state.participant(own.participant) != nil
+      let own = try await directory.store.readRecords({ try $0.runningSeat(of: member, in: circle, at: now) })
     else { return }
-    let view = try await orders.ask(nil, inOrderOf: own.room)
-    _ = try await orders.restoreDietaryNote(of: member.id, in: circle, as: own.participant, to: view)
-    guard let id = twin?.participant, id != own.participant, id != state.owner,
-      !state.items.contains(where: { $0.addedBy == id })
-    else { return }
-    try await orders.dismiss(id, from: own.room)
+    do {
+      guard try await reachableOrder(in: own.room)?.status.isTerminal == false else { return }
+      let view = try await orders.ask(nil, inOrderOf: own.room)
+      func rank(_ seat: Circle.Seat) -> Int {
+        seat.participant == view.state.owner ? 2 : view.state.items.contains { $0.addedBy == seat.participant } ? 1 : 0
+      }
+      let twin = twin ?? own
+      let (kept, other) = member.phone == nil && rank(twin) > rank(own) ? (twin, own) : (own, twin)
+      if kept != own {
+        try await directory.write(circle.tenant) { try $0.add(kept, to: member, in: circle, replacing: true) }
+      }
+      if other != kept, rank(other) == 0 { try await orders.dismiss(other.participant, from: own.room) }
+      _ = try await orders.restoreDietaryNote(of: member.id, in: circle, as: kept.participant, to: view)
+    } catch is RefusalNotice {
+      // The order has ended, or they have left it. The code is used up, so the request must succeed.
+    }
   }
 }

@@ -26,7 +26,7 @@ package struct NewCircleRequest: RecordRequest {
 
 /// `{sharedWith}`: members' ids.
 package struct AddressSharingRequest: RecordRequest {
-  package static let readOnlyFields: Set<String> = ["deliveryAddress", "note"]
+  package static let readOnlyFields: Set<String> = ["deliveryAddress", "note", "isHidden"]
 
   package let audience: [String]
 
@@ -49,6 +49,7 @@ extension JSONWriter {
   package mutating func address(own: OwnAddress) {
     field("deliveryAddress", own.contact?.address)
     field("note", own.contact?.note)
+    if own.isHidden { field("isHidden", true) }
     field("sharedWith", own.sharedWith)
   }
 

@@ -27,7 +27,7 @@ package struct OwnCircle: Sendable {
 /// What visitors of a restaurant's page do with their circles, where that concerns orders.
 package struct OwnCircles: Sendable {
   /// How many of the last orders, and of earlier unpaid ones, come with a circle.
-  fileprivate static let recentOrders = 5, maxUnpaidOrders = 20
+  static let recentOrders = 5, maxUnpaidOrders = 20
 
   let guests: GuestAccess
 
@@ -69,7 +69,9 @@ package struct OwnCircles: Sendable {
         group.addTask { (index, try await reachableOrder(in: room)) }
       }
       return try await group.reduce(into: circles) { circles, present in
-        guard let state = present.1 else { return }
+        guard var state = present.1 else { return }
+        // They are not shown, and a hundred carts may have a megabyte each.
+        state.items = []
         if state.status.isTerminal {
           circles[present.0].running = nil
         } else {
@@ -112,6 +114,9 @@ package struct OwnCircles: Sendable {
       }
       try records.requireBelowMaxCircles(for: visitor)
       try directory.use(.circle, by: visitor, in: records, at: now)
+      if let phone = owner.phone, directory.hasGuestQuotas {
+        try records.use(.circles(visitor.tenant, createdBy: phone), at: now)
+      }
       var circle = try Circle.make(
         id: id, tenant: visitor.tenant, name: request.name, kind: request.kind, owner: owner, at: now)
       for other in visit?.others.prefix(Circle.maxMembers - 1) ?? [] where Entry.isGuest(other.id) {
@@ -144,6 +149,7 @@ package struct OwnCircles: Sendable {
         join, try join.replaced.flatMap { try records.runningSeat(of: $0, in: link.circle, at: now) }.map { [$0] } ?? []
       )
     }
+    try await updateRunningOrders { [try $0.preview(code, of: visitor.tenant, at: now).circle] }
     let join = try await orders.write(visitor.tenant) { records in
       try plan(in: records).ended
     } _: { records in
@@ -214,12 +220,13 @@ extension BoundedReads {
     view.receipts = try receipts(of: circle, for: member, size: OwnCircles.recentOrders, after: nil).entries
       .enumerated()
       .filter { $0.offset == 0 || $0.element.owed > .zero || $0.element.record.updatedAt > dayAgo }.map(\.element)
-    for id in try unpaidOrders(of: member, in: circle, limit: OwnCircles.maxUnpaidOrders)
-    where !isSpent && !view.receipts.contains(where: { $0.record.id == id }) {
-      let order = try requireCollaborativeOrder(circle.tenant, id)
-      if let receipt = try Receipt(order, for: try participant(member, of: circle, in: order.room), in: self) {
-        view.receipts.append(receipt)
-      }
+    for seat in try unpaidSeats(of: member, in: circle, limit: OwnCircles.maxUnpaidOrders) where !isSpent {
+      let known = view.receipts.firstIndex { $0.record.room == seat.room }
+      guard known.map({ view.receipts[$0].owed == .zero }) ?? true,
+        let receipt = try Receipt(
+          requireCollaborativeOrder(circle.tenant, seat.room.name), for: seat.participant, in: self)
+      else { continue }
+      if let known { view.receipts[known] = receipt } else { view.receipts.append(receipt) }
     }
     return view
   }

@@ -142,7 +142,8 @@ extension TenantTurn {
       let hungry = reported.participants.map(\.id).filter { id in reported.leftOut.contains { $0.addedBy == id } }
       try notify(.leftOut, of: order, to: hungry, at: order.updatedAt)
     }
-    if case .created = event, !reported.isForMembers {
+    // A later report of the room's same batch may have replaced that of the beginning.
+    if known == nil, !reported.status.isTerminal, !reported.isForMembers {
       try publish(RecordEvent(.collaborativeOrderStarted, of: order, reported, at: sequence), toWebhooks: false)
       try beginRound(order, reported)
     }

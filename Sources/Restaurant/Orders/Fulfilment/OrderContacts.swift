@@ -18,9 +18,9 @@ package struct OrderContact: Equatable, Sendable {
   /// Whether its order has reached the kitchen with it.
   var isPlaced = false
   let createdAt: Timestamp
-  /// The ids of the circle's other members who may be offered its address; nil until that is known, and outside of circles.
+  /// The ids of the circle's members who may be offered its address; nil until that is known, and outside of circles.
   var audience: [String]?
-  /// The id of another member's contact, if the address is theirs.
+  /// The order for which another member has entered the address, if it is theirs.
   package internal(set) var addressSource: String?
   /// Whether a link has given the seat of `enteredBy` to another browser.
   var isHidden = false
@@ -112,7 +112,11 @@ extension RecordTransaction {
   /// - Throws: `limit_exceeded`.
   func add(contact new: OrderContact) throws -> OrderContact {
     let known = try select(OrderContact.self, "WHERE collaborative_order = $1", new.order)
-    let same = known.first { ($0.contact, $0.reader, $0.addressSource) == (new.contact, new.reader, new.addressSource) }
+    let same = known.first {
+      ($0.contact, $0.reader, $0.addressSource, $0.audience) == (
+        new.contact, new.reader, new.addressSource, new.audience
+      )
+    }
     if let same { return same }
     guard known.count < OrderContact.mostOfOrder else {
       throw RecordRejection(.limitExceeded, "an order's contact is changed at most \(OrderContact.mostOfOrder) times")
@@ -158,7 +162,12 @@ extension RecordTransaction {
     for seat in try select(KnownParticipant.self, "WHERE tenant = $1 AND phone = $2", tenant, phone) {
       theirs += try select(OrderContact.self, "WHERE collaborative_order = $1 AND entered_by = $2", seat.order, seat.id)
     }
-    let used = try eraseAddressCopies(of: theirs, tenant, as: pseudonym)
+    // Retention may have deleted a contact before its copies.
+    let expired = try values(
+      String?.self, "SELECT collaborative_order FROM orders WHERE tenant = $1 AND phone = $2 AND contact IS NULL",
+      tenant, phone)
+    let used = try eraseAddressCopies(
+      from: Set(theirs.map(\.order) + expired.compactMap(\.self)), tenant, as: pseudonym)
     for id in Set(theirs.map(\.id)) { try run("DELETE FROM order_contacts WHERE id = $1", id) }
     return used
   }

@@ -213,8 +213,14 @@ extension InvitationService {
 
   /// A place in a new room for somebody who starts an order.
   package func beginOrder(_ tenant: TenantID, key: String) -> Entry {
-    guard let room = RoomID(directory.makeID()) else { preconditionFailure("an id that is not a room's name") }
-    return Entry(tenant: tenant, room: room, key: key)
+    Entry(tenant: tenant, room: directory.makeRoomID(), key: key)
+  }
+}
+
+extension Directory {
+  func makeRoomID() -> RoomID {
+    guard let room = RoomID(makeID()) else { preconditionFailure("an id that is not a room's name") }
+    return room
   }
 }
 

@@ -23,11 +23,13 @@ package struct Visits: Sendable {
     try await directory.sittings.entries(tenant, to: rooms, key: key)
   }
 
-  /// Newest first. Rooms that are no visits of the browser are left out.
+  /// Newest first. Rooms that are no visits of the browser are left out, and so are the last ones after very large orders.
   package func visits(_ entries: [Entry]) async throws -> [Visit] {
     let now = directory.now()
     return try await directory.store.readRecords { records in
-      try entries.compactMap { try Visit($0, in: records, at: now) }
+      // This list has no next page, so sixty orders of a large party must fit.
+      let bounded = BoundedReads(records, maxBytes: 2 * BoundedReads.maxBytes)
+      return try entries.compactMap { bounded.isSpent ? nil : try Visit($0, in: bounded, at: now) }
         .sorted { ($1.receipt.record.createdAt, $1.group.order) < ($0.receipt.record.createdAt, $0.group.order) }
     }
   }
@@ -93,7 +95,7 @@ package struct Visits: Sendable {
   }
 
   /// Joins the running order of an earlier order's people, or starts one and tells the others. An order that starts here is
-  /// one of guests: whoever has its invitation joins it without the records.
+  /// one of guests, unless the circle has a customer: whoever has its invitation joins it without the records.
   ///
   /// - Parameter willStart: may refuse a new order.
   /// - Throws: `order_not_found`, `not_member`, `no_guests`, `too_many_orders`, `invitation_ended`, `RefusalNotice`.
@@ -105,7 +107,14 @@ package struct Visits: Sendable {
     guard visit.isMember else { throw RecordRejection(.notMember, "this browser has left the circle") }
     if visit.circle != nil { try await OwnCircles(guests).claim([entry], for: visitor) }
     var found = try await runningOrder(of: visit).map { (invitation: $0, isNew: false) }
-    if found == nil {
+    let caller = CircleOrderRequest.Caller.visitor(visitor, try await guests.rule(of: entry.tenant))
+    if found == nil, let circle = visit.circle, circle.activeMembers.contains(where: { $0.phone != nil }) {
+      // Agents and servers would not find an order of guests, and would start a second one.
+      try await directory.quotas.use(entry.tenant, .orders(ofSavedGroup: visit.group.order))
+      let request = CircleOrderRequest(tenant: entry.tenant, caller: caller, target: .circle(circle.id))
+      let seat = try await orders.enter(request, willStart: willStart).seat
+      found = (try await directory.invitations.invite(entry.tenant, to: seat.order.room), seat.isNew)
+    } else if found == nil {
       try willStart()
       let own = try await guests.begin(entry.tenant, key: visitor.key, isCustomer: false)
       let invitation = try await start(own.invitation, in: own.entry.room, by: entry, replacing: visit.group.invitation)
@@ -119,7 +128,6 @@ package struct Visits: Sendable {
     let next = try await guests.enter(invitation.code, key: visitor.key, name: nil).entry
     // Joined here, so that whoever has started the order is its host, however slow their page is.
     if let id = visit.circle?.id {
-      let caller = CircleOrderRequest.Caller.visitor(visitor, try await guests.rule(of: next.tenant))
       _ = try await orders.enter(
         CircleOrderRequest(tenant: next.tenant, caller: caller, target: .room(next.room, circle: id)))
     } else {

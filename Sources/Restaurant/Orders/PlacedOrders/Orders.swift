@@ -109,7 +109,7 @@ extension OrderService {
         let isOwn = order.orderer == .customer(phone)
         if isOwn || order.items.contains(where: { $0.addedBy == name }) {
           guard entries.count < size else { return Page(entries: entries, next: last) }
-          entries.append((isOwn ? order : order.withoutOrderer).withoutContact)
+          entries.append((isOwn ? order : try records.part(of: order, for: phone, called: name)).withoutContact)
         }
         last = position
       }
@@ -151,6 +151,16 @@ package enum OrderQueries {
 }
 
 extension RecordTransaction {
+  /// Another's order. Somebody who has left it before its end sees no names and notes of the others, who may have come later.
+  fileprivate func part(of order: PlacedOrder, for phone: PhoneNumber, called name: String?) throws -> PlacedOrder {
+    var shown = order.withoutOrderer
+    guard let cart = try order.collaborativeOrder.flatMap({ try collaborativeOrder(order.tenant, $0) }),
+      let own = try participant(phone, of: cart), cart.state?.participant(own.id) == nil
+    else { return shown }
+    shown.rewriteLines { if $0.addedBy != name { ($0.addedBy, $0.customization) = (nil, nil) } }
+    return shown
+  }
+
   /// What may be on a page of a customer's orders, newest first. Orders of others have the customer's name in them.
   fileprivate func ordersWithPart(
     _ tenant: TenantID, of phone: PhoneNumber, size: Int, after: PageToken?

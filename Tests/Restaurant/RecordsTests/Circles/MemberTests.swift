@@ -177,6 +177,64 @@ struct MemberTests {
         try await home.circles.get("t", id).members.map { "\($0.name) \($0.role)" } == ["Ravi owner", "Nani member"])
     }
   }
+
+  @Test("notes that are changed in one batch of the room are all stored")
+  func notesAtOnce() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      try await home.tell("no milk", to: id, by: home["Asha"])
+      let (host, guest) = try await (
+        home.own.order(with: id, by: home["Asha"]), home.own.order(with: id, by: home["Ravi"])
+      )
+      try await home.act(.setDietaryNote(""), at: host)
+      try await home.act(.setDietaryNote("no nuts"), at: guest)
+      // A batch keeps only its last report.
+      try await scene.node.store.writeRecords { _ = try $0.run("DELETE FROM outbox") }
+      try await home.act(.cancel, at: host)
+      #expect(try await home.remembered(in: id, for: "Asha", "Ravi") == ["", "no nuts"])
+    }
+  }
+
+  @Test("what a form sends back does not hand a door code on, nor cost the host their own address or note")
+  func forms() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      try await home.tell("no nuts", to: id, by: home["Ravi"])
+      try await home.deliver(with: id, by: home["Asha"], to: ashas)
+      _ = try await home.own.join(by: home.link(.anybody, to: id), as: home["Later"], called: "Later")
+      let own = Address(street: "1 Hill Road")
+      for (address, note) in [(own, ashas.note), (ashas.address, "Door 4711, call me")] {
+        scene.clock.advance(by: .seconds(60))
+        try await home.deliver(
+          with: id, by: home["Ravi"], to: Contact(name: "R", phone: ravi, address: address, note: note))
+      }
+      _ = try await home.own.order(with: id, by: home["Ravi"])
+      try await home.own.deleteAddress(in: id, of: home["Asha"])
+      try await home.deliver(with: id, by: home["Ravi"], to: ashas)
+      try await scene.node.orders.eraseCustomer("t", asha)
+      #expect(try await home.remembered(in: id, for: "Ravi") == ["no nuts"])
+      #expect(
+        try await home.contact(at: home.own.order(with: id, by: home["Later"])) == Contact(name: "Later", address: own))
+    }
+  }
+
+  @Test("a twin who hosts the running order goes on as its host, and a name alone opens none of their contacts")
+  func twinAsHost() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      _ = try await home.own.join(by: home.link(.anybody, to: id), as: home["Safari"], called: "Ravi")
+      let past = try await home.deliver(with: id, by: home["Safari"], to: ashas)
+      let host = try await home.own.order(with: id, by: home["Safari"])
+      _ = try await home.own.order(with: id, by: home["Ravi"])
+      _ = try await home.own.redeem(home.own.makeDeviceCode(for: home["Ravi"], data: "").code, by: home["Safari"])
+      #expect(try await home.own.order(with: id, by: home["Ravi"]).participant == host.participant)
+      #expect(try await home.state(at: host).participants.count == 1)
+      #expect(try await home.contact(at: past) == nil)
+    }
+  }
 }
 
 extension Household {

@@ -18,6 +18,8 @@ struct AddressSharing: Sendable {
 /// A member's address as its author sees it.
 package struct OwnAddress: Sendable {
   let contact: Contact?
+  /// Whether they have one that this phone may not see.
+  let isHidden: Bool
   /// Members' ids.
   let sharedWith: [String]
 }
@@ -35,25 +37,27 @@ extension RecordTransaction {
     guard let (circle, host) = try membership(of: entered.enteredBy, in: room, state) else { return entered }
     try importProfiles(of: circle)
     try persistMemberIDs(of: circle)
-    var (entered, audience) = (entered, circle.audience(for: host))
-    // Forms send the address again with each change, and somebody may have joined since.
-    if let last = try contact(of: state), last.enteredBy == entered.enteredBy, last.addressSource == nil,
-      let first = last.audience,
-      let street = last.contact.address?.street, street == entered.contact.address?.street
-    {
-      audience.removeAll { !first.contains($0.id) }
+    var entered = entered
+    let visible = try addresses(in: circle).visible(to: host)
+    entered.attribute(to: host, among: visible, newAudience: circle.audience(for: host))
+    // Forms send the address again with each change. Somebody may have joined since, or its author may have withdrawn it.
+    let earlier = try select(OrderContact.self, "WHERE collaborative_order = $1", entered.order)
+      .first { $0.enteredBy == entered.enteredBy && $0.audience != nil && $0.contact.hasStreet(of: entered.contact) }
+    if let earlier, visible.source(of: entered.contact, by: host) == nil {
+      entered.addressSource = earlier.addressSource
+      entered.audience = earlier.addressSource == nil ? earlier.audience : [host.id]
     }
-    entered.attribute(to: host, among: try addresses(in: circle).visible(to: host), newAudience: audience)
     return entered
   }
 
-  /// An order's contact. Until it is placed, it loses another member's address when they leave or withdraw it.
+  /// An order's contact. Until it is placed, it loses another member's address when they leave or withdraw it,
+  /// unless the host has entered it again since.
   func currentContact(in room: RoomID, _ state: CollaborativeOrder) throws -> OrderContact? {
     guard var entered = try contact(of: state) else { return nil }
-    guard entered.addressSource != nil, !entered.isPlaced else { return entered }
+    guard entered.addressSource != nil, !entered.isPlaced, entered.audience == [] else { return entered }
     let visible =
       try membership(of: entered.enteredBy, in: room, state).map { try addresses(in: $0).visible(to: $1) } ?? []
-    if !visible.contains(where: { $0.overlaps(entered.contact) }) {
+    if !visible.contains(where: { $0.contact.hasStreet(of: entered.contact) }) {
       (entered.contact.address, entered.contact.note) = (nil, nil)
     }
     return entered
@@ -67,11 +71,10 @@ extension RecordTransaction {
     var sharing = AddressSharing(members: circle.audience(for: host).map(\.shownName))
     guard let entered, let contact = entered.shown(to: reader), contact.address != nil else { return sharing }
     if entered.addressSource == nil {
-      sharing.sharedWith = entered.audience?.compactMap { circle[id: $0]?.shownName }
+      sharing.sharedWith = entered.audience?.filter { $0 != host.id }.compactMap { circle[id: $0]?.shownName }
     } else {
-      sharing.author = try addresses(in: circle).visible(to: host).first {
-        $0.author.id != host.id && $0.overlaps(contact)
-      }?.author.shownName
+      sharing.author = try addresses(in: circle).visible(to: host).source(of: contact, by: host)?.author.shownName
+      if sharing.author == nil { sharing.sharedWith = [] }
     }
     return sharing
   }
@@ -91,9 +94,11 @@ extension OwnCircles {
     -> OwnAddress
   {
     try await changeProfile(in: id, of: visitor) { records, circle, member in
-      let own = try records.addresses(in: circle).visible(to: member).first { $0.author.id == member.id }?.entered
+      let stored = try records.addresses(in: circle).first { $0.author.id == member.id }
+      let own = stored?.isVisible(to: member) == true ? stored : nil
       guard let audience else {
-        return OwnAddress(contact: own?.contact, sharedWith: own?.audience?.filter { circle[id: $0] != nil } ?? [])
+        let ids = circle.audience(for: member).filter { stored?.isVisible(to: $0) == true }.map(\.id)
+        return OwnAddress(contact: own?.contact, isHidden: stored != nil && own == nil, sharedWith: ids)
       }
       guard own != nil || audience.isEmpty else {
         throw RecordRejection(.invalidField, "the member has no address in this circle")
@@ -102,8 +107,8 @@ extension OwnCircles {
         throw RecordRejection(.invalidField, "sharedWith must name members who have accepted")
       }
       let ids = circle.audience(for: member).map(\.id).filter(audience.contains)
-      try records.changeAudiences(in: circle) { if $0.id == member.id { $1 = ids } }
-      return OwnAddress(contact: own?.contact, sharedWith: ids)
+      try records.changeAudiences(in: circle) { if $0.id == member.id { $1 = ids + $1.filter { $0 == member.id } } }
+      return OwnAddress(contact: own?.contact, isHidden: stored != nil && own == nil, sharedWith: ids)
     }
   }
 

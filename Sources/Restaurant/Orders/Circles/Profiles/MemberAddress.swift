@@ -8,42 +8,36 @@ import Store
 
 /// The address that a member has entered for a delivery of their circle, with the note for the rider.
 ///
-/// Forms send back what they were offered, so the same street or note in another member's order is taken for a use of this
-/// address. It keeps its author and its audience, also if that member has corrected a part of it.
+/// Forms send back what they were offered, so the same street in another member's order is taken for a use of this address.
+/// What that member changes in it holds only for their order.
 struct MemberAddress: Sendable {
   let author: Circle.Member
   let entered: OrderContact
-  let usedAt: Timestamp
+  /// Without name and number.
+  let contact: Contact
+  fileprivate let isShownToAuthor: Bool
+  fileprivate let usedAt: Timestamp
 
-  fileprivate var isOriginal: Bool { entered.addressSource == nil }
-
-  fileprivate func isShared(with member: Circle.Member) -> Bool {
-    member.id == author.id ? !entered.isHidden : entered.audience?.contains(member.id) == true
+  func isVisible(to member: Circle.Member) -> Bool {
+    member.id == author.id && isShownToAuthor || entered.audience?.contains(member.id) == true
   }
+}
 
-  fileprivate func equals(_ other: Contact) -> Bool {
-    (other.address, other.note) == (entered.contact.address, entered.contact.note)
-  }
-
-  func overlaps(_ other: Contact) -> Bool {
-    other.address?.street?.folded == entered.contact.address?.street?.folded
-      || other.note != nil && other.note == entered.contact.note
+extension Contact {
+  func hasStreet(of other: Contact) -> Bool {
+    address?.street != nil && address?.street?.folded == other.address?.street?.folded
   }
 }
 
 extension [MemberAddress] {
-  /// A correction is visible only together with its original.
-  func visible(to member: Circle.Member) -> [MemberAddress] {
-    let shared = filter { $0.isShared(with: member) }
-    return shared.filter { one in
-      one.isOriginal || shared.contains { $0.isOriginal && $0.overlaps(one.entered.contact) }
-    }
-  }
+  func visible(to member: Circle.Member) -> [MemberAddress] { filter { $0.isVisible(to: member) } }
 
-  /// The address that a member's contact repeats or corrects; their own before those of others.
+  /// The address that a member's contact uses: an equal one first, and their own before those of others.
   func source(of contact: Contact, by member: Circle.Member) -> MemberAddress? {
-    let all = filter { $0.author.id == member.id } + filter { $0.author.id != member.id }
-    return all.first { $0.equals(contact) } ?? all.first { $0.isOriginal && $0.overlaps(contact) }
+    let all = (filter { $0.author.id == member.id } + filter { $0.author.id != member.id }).filter {
+      $0.contact.hasStreet(of: contact)
+    }
+    return all.first { ($0.contact.address, $0.contact.note) == (contact.address, contact.note) } ?? all.first
   }
 }
 
@@ -57,11 +51,10 @@ extension Circle {
 extension OrderContact {
   /// Sets whose address it has, and who may see it.
   mutating func attribute(to host: Circle.Member, among known: [MemberAddress], newAudience: [Circle.Member]) {
-    let source = known.source(of: contact, by: host)
-    if let source, source.author.id == host.id {
-      (audience, addressSource) = (source.entered.audience, source.entered.addressSource)
-    } else {
-      (audience, addressSource) = (newAudience.map(\.id), source?.entered.id)
+    switch known.source(of: contact, by: host) {
+    case nil: audience = newAudience.map(\.id)
+    case let own? where own.author.id == host.id: audience = own.entered.audience
+    case let other?: (audience, addressSource) = ([], other.entered.order)
     }
   }
 }
@@ -69,18 +62,20 @@ extension OrderContact {
 extension RecordTransaction {
   /// Last used first.
   func addresses(in circle: Circle) throws -> [MemberAddress] {
-    try run(
-      """
-      SELECT id, profile FROM circle_members WHERE circle = $1 AND profile IS NOT NULL
-      UNION ALL SELECT id, profile FROM circle_guests WHERE circle = $1 AND profile IS NOT NULL
-      """, circle.id
-    ).compactMap { row -> MemberAddress? in
-      let profile: MemberProfile = try row["profile"]
-      guard let author = circle[id: try row["id"]], let entered = try profile.address.flatMap(contact(withID:)),
-        entered.contact.address?.street != nil
-      else { return nil }
-      return MemberAddress(author: author, entered: entered, usedAt: profile.addressUsedAt ?? entered.createdAt)
+    try profiles(in: circle).compactMap { id, profile -> MemberAddress? in
+      guard let author = circle[id: id], let entered = try profile.address.flatMap(contact(withID:)) else { return nil }
+      return MemberAddress(
+        author: author, entered: entered,
+        contact: Contact(address: entered.contact.address, note: profile.omitsRiderNote ? nil : entered.contact.note),
+        isShownToAuthor: try isShown(entered, to: author, of: circle),
+        usedAt: profile.addressUsedAt ?? entered.createdAt)
     }.sorted { ($1.usedAt, $1.author.id) < ($0.usedAt, $0.author.id) }
+  }
+
+  /// Whether a member still sees a contact that they have entered. For a new phone, 0.5.0 ends the seat instead of hiding it.
+  func isShown(_ entered: OrderContact, to author: Circle.Member, of circle: Circle) throws -> Bool {
+    guard let reader = entered.reader, let room = RoomID(entered.order) else { return false }
+    return try participant(author, of: circle, in: room) == reader || seats(in: room)[reader] == author.id
   }
 
   /// Stores a placed order's contact with the member who has entered it.
@@ -98,11 +93,15 @@ extension RecordTransaction {
         to: host, among: known, newAudience: circle.audience(for: host).filter { $0.joinedAt <= placed.createdAt })
       try update(placed)
     }
-    let source = known.first { $0.entered.id == placed.addressSource }
-    if let source, source.equals(placed.contact) {
+    if placed.addressSource == nil {
+      let noteAuthors = known.filter { $0.contact.note == placed.contact.note && $0.isVisible(to: host) }.map(
+        \.author.id)
+      try changeProfile(of: host, in: circle) { profile in
+        (profile.address, profile.addressUsedAt) = (placed.id, placed.createdAt)
+        profile.omitsRiderNote = !noteAuthors.isEmpty && !noteAuthors.contains(host.id)
+      }
+    } else if let source = known.first(where: { $0.entered.order == placed.addressSource }) {
       try changeProfile(of: source.author, in: circle) { $0.addressUsedAt = placed.createdAt }
-    } else if placed.addressSource == nil || source != nil {
-      try changeProfile(of: host, in: circle) { ($0.address, $0.addressUsedAt) = (placed.id, placed.createdAt) }
     }
     return placed
   }
@@ -123,7 +122,7 @@ extension RecordTransaction {
       }
     }
     for (author, var entered) in contacts {
-      guard var audience = entered.audience else { continue }
+      guard entered.addressSource == nil, var audience = entered.audience else { continue }
       change(author, &audience)
       guard audience != entered.audience else { continue }
       entered.audience = audience
