@@ -4,6 +4,7 @@ from contextlib import nullcontext, suppress
 
 from checks import check_store
 from model import Browser, Circle, Link, Member
+from order_actions import sit_down
 from restaurant import TENANT, code_of
 from world import World, action
 
@@ -58,11 +59,15 @@ def follow(world: World, circle: Circle, link: Link, browser: Browser) -> None:
     body = {"code": link.code, "memberName": browser.person.name} | ({"merge": True} if twin else {})
     world.page(browser, "POST", "/circle-invitations/accept", **body)
     if link.place:
+        lost = circle.seat(link.place) if link.place.status == "accepted" else None
         circle.hand_over(link, browser)
         circle.end_links(link.place)
         link.place.status, link.place.browsers = "accepted", [] if twin else [browser]
         if twin:
             circle.merge(twin, link.place)
+        if lost and lost.dishes:
+            sit_down(world, "page", circle, browser)
+            circle.seat(link.place).take_dishes(lost)
     else:
         circle.members.append(Member(browser.person, browser.customer, [browser]))
     world.subscribe(browser)

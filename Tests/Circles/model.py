@@ -70,7 +70,7 @@ class Seat:
     typed_phone: str = ""
     tokens: dict[Browser, str] = field(default_factory=dict)
     is_present: bool = True
-    has_dish: bool = False
+    dishes: frozenset[str] = frozenset()
     owes: bool = False
     notes: frozenset[str] = frozenset()
     all_notes: frozenset[str] = frozenset()
@@ -81,6 +81,9 @@ class Seat:
     @property
     def browser(self) -> Browser:
         return list(self.tokens)[-1]
+
+    def take_dishes(self, other: "Seat") -> None:
+        self.dishes, other.dishes, other.is_present = self.dishes | other.dishes, frozenset(), False
 
     def is_known_as(self, person: Person) -> bool:
         return self.customer is person or self.typed_phone == person.phone
@@ -181,11 +184,11 @@ class Circle:
         for order in self.orders:
             both = [seat for one in (member, twin) for seat in order.seats if seat.member is one and seat.is_present]
             if not member.customer:
-                both.sort(
-                    key=lambda s: (s is order.host, s.has_dish) if order is self.running else s.owes, reverse=True
-                )
+                both.sort(key=lambda s: s is order.host if order is self.running else s.owes, reverse=True)
             for seat, one in zip(both, (member, twin), strict=False):
-                seat.member, seat.is_present = one, one is member or seat.has_dish or seat is order.host
+                seat.member = one
+            if order is self.running and len(both) == 2:
+                both[0].take_dishes(both[1])
         if seat := self.seat(member):
             seat.notes = member.notes
         for address in self.all_addresses:

@@ -45,11 +45,13 @@ def sit_down(world: World, way: str, circle: Circle, browser: Browser) -> None:
     if is_new:
         order.host, world.newcomer = seat, None
     # Only a start on the page has to offer an address.
-    if (is_new and way == "page") or (seat is order.host and "street-" in str(world.host(circle, "GET", "fulfilment"))):
+    if (is_new and way == "page") or (
+        seat is order.host and "street-" in str(world.host(circle, "GET", "fulfilment").get("contact"))
+    ):
         seat.address = seat.address or next(iter(circle.visible(member)), None)
     if world.random.random() < 0.8:
-        world.operate(browser, seat.id, "add_item", dishName=f"Dish {order.seats.index(seat)}", quantity=1)
-        seat.has_dish = True
+        world.operate(browser, seat.id, "add_item", dishName=(dish := f"Dish {order.seats.index(seat)}"), quantity=1)
+        seat.dishes |= {dish}
         world.log("with a dish")
 
 
@@ -136,15 +138,15 @@ def change_address(world: World, way: str) -> None:
 
 @action(20)
 def place(world: World) -> None:
-    circle = world.pick(circle for circle in world.circles if any(seat.has_dish for seat in circle.present))
+    circle = world.pick(circle for circle in world.circles if any(seat.dishes for seat in circle.present))
     order, host = circle.running, circle.running.host
     send_contact(world, circle)
     world.operate(host.browser, host.id, "finalize")
     world.settle()
     (placed,) = world.api("GET", "/orders?status=pending")["orders"]
     lines = {item["dishName"]: markers(item.get("customization")) for item in placed["items"]}
-    for seat in [seat for seat in circle.present if seat.has_dish]:
-        world.expect("each note reaches the kitchen", lines[f"Dish {order.seats.index(seat)}"], set(seat.notes))
+    for seat, dish in [(one, name) for one in circle.present for name in sorted(one.dishes)]:
+        world.expect("each note reaches the kitchen", lines[dish], set(seat.notes))
         seat.owes = True
     # Until then an erasure would leave the notes.
     for status in "confirmed", "preparing", "ready", "delivered":

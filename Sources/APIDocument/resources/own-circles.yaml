@@ -7,7 +7,7 @@ operations:
     id: findVisitorCircles
     summary: List the visitor's circles, with those to which they are invited
     description: From this request on, the browser acts for the members that its parts in these orders have become.
-    parameters: [customerLinkHeader]
+    parameters: [customerLinkHeader, includeInCircles]
     body:
       properties:
         sessionIds: {type: array, maxItems: 60, items: {type: string, pattern: '^[A-Za-z0-9_.:~-]{1,128}$'}}
@@ -276,6 +276,7 @@ parameters:
     in: header
     description: "The part of a customer's link after `#`. One that is not valid is ignored."
     schema: string
+  includeInCircles: {name: include, in: query, description: "`dietaryNote` adds that field.", schema: string}
   memberId: {name: memberId, in: path, description: A member's `id`. Any other text removes nobody., schema: string}
 
 responses:
@@ -325,6 +326,7 @@ schemas:
       id: Id
       name: Name
       type: CircleType
+      dietaryNote?: {type: string, description: "The visitor's own, if `include` asks for it."}
       mayStartOrder: boolean
       originSessionId?: {type: string, description: The order from which the visitor came into it.}
       members:

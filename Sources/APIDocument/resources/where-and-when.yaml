@@ -179,6 +179,14 @@ schemas:
           members: {type: array, items: string, description: Who would see a new address.}
           sharedWith?: {type: array, items: string, description: "Who sees the present one, if it is the host's own."}
           authorName?: {type: string, description: "Whose it is, if it is another member's."}
+          choices:
+            type: array
+            description: The circle's addresses that the host may see, last used first.
+            items:
+              properties:
+                authorName?: {type: string, description: Missing for their own.}
+                deliveryAddress: Address
+                note?: string
 
   FulfilmentRequest:
     properties:

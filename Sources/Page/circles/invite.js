@@ -84,6 +84,8 @@ export async function inviteAgain(restaurant, circle, member) {
   const link = await ofCircle(restaurant.tenant, circle)("/invitations", { body: { memberId: member.id } });
   await sheet(words.linkFor(nameOf(member)), () => [
     make("p.hint", null, member.status === "accepted" ? words.replacesPhone(nameOf(member)) : words.nothingSent),
-    ...ways(restaurant, circle, link),
+    ...member.status === "accepted"
+      ? linkAndWays(link, words.newPhoneInvitation(nameOf(member), circle.name))
+      : ways(restaurant, circle, link),
   ]);
 }

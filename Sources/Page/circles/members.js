@@ -33,8 +33,9 @@ export async function showMembers(restaurant, id) {
     askFor(words.rename, words.saveCircle, { name: circleNameField(circle.name) }, {
       save: (body) => send("", { method: "PATCH", body }),
     });
+  const leaveMeans = [words.leaveMeans, ...circle.orders.some(({ owed }) => owed) ? [words.leaveOwing] : []];
   const leave = async () =>
-    await confirm(words.leaveTitle(circle.name), [words.leaveMeans], words.leave, words.notNow, "danger") &&
+    await confirm(words.leaveTitle(circle.name), leaveMeans, words.leave, words.notNow, "danger") &&
     send(`/members/${own.id}`, { method: "DELETE" });
 
   const action = await sheet(circle.name, (/** @type {(action?: Action) => void} */ close) => [

@@ -5,6 +5,7 @@
  */
 
 import { words } from "../shared/all-words.js";
+import { DietaryNote } from "../shared/dietary.js";
 import { ofReader, ofVisitor, ownName } from "../shared/entry.js";
 import { circlesKey, roomsAt } from "../visits/browser.js";
 
@@ -21,7 +22,10 @@ import { circlesKey, roomsAt } from "../visits/browser.js";
  */
 export async function ownCircles(tenant, sessionIds = roomsAt(tenant).map(({ sessionId }) => sessionId)) {
   /** @type {OwnCircles} */
-  const found = await ofReader(tenant)("/circles/search", { body: { sessionIds } });
+  const found = await ofReader(tenant)("/circles/search?include=dietaryNote", { body: { sessionIds } });
+  for (const circle of found.circles) {
+    if (circle.dietaryNote) new DietaryNote(tenant).learn(circle.id, ownMember(circle).id, circle.dietaryNote);
+  }
   // The cookie brings back only the secret.
   if (!ownName()) ownName(found.circles.map(ownMember).find(({ status }) => status === "accepted")?.name);
   const rooms = found.circles.flatMap(({ originSessionId }) => originSessionId ?? []);

@@ -1742,6 +1742,8 @@ export type VisitorCircle = {
   "id": Id;
   "name": Name;
   "type": CircleType;
+  /** The visitor's own, if `include` asks for it. */
+  "dietaryNote"?: string;
   "mayStartOrder": boolean;
   /** The order from which the visitor came into it. */
   "originSessionId"?: string;
@@ -2618,6 +2620,13 @@ export type Fulfilment = {
     "sharedWith"?: string[];
     /** Whose it is, if it is another member's. */
     "authorName"?: string;
+    /** The circle's addresses that the host may see, last used first. */
+    "choices": {
+      /** Missing for their own. */
+      "authorName"?: string;
+      "deliveryAddress": Address;
+      "note"?: string;
+    }[];
   };
 };
 
@@ -4357,6 +4366,9 @@ export type RestaurantRoutes = {
   /** List the visitor's circles, with those to which they are invited */
   "POST /circles/search": {
     request: {
+      query?: {
+        "include"?: string;
+      };
       body: {
         "sessionIds": string[];
       };

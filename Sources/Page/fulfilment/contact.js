@@ -1,5 +1,5 @@
 import { addWords } from "../shared/all-words.js";
-import { addressParts } from "../shared/address.js";
+import { addressParts, addressText } from "../shared/address.js";
 import { button, make, write } from "../shared/dom.js";
 import { ownName } from "../shared/entry.js";
 import { reason, Refused, refusedField } from "../shared/http.js";
@@ -130,13 +130,22 @@ export async function askContact(plan, isDue = false) {
     const showAudience = () =>
       isDelivery &&
       write(audience, audienceText(plan, { deliveryAddress: { street: typed("street") } }));
-    const lacksAddress = isDelivery && !known.street && Boolean(plan.order?.sharing?.members.length);
+    const choices = (isDelivery && plan.order?.sharing?.choices || []).filter((one) => !isSameAddress(one, before));
+    /** @param {Contact} choice */
+    const fillIn = ({ deliveryAddress, note = "" }) => {
+      for (const part of addressParts) form.elements[part].value = deliveryAddress?.[part] ?? "";
+      form.elements.note.value = note;
+      form.dispatchEvent(new Event("input"));
+    };
+    const lacksAddress = isDelivery && !known.street && choices.length === 0 &&
+      Boolean(plan.order?.sharing?.members.length);
 
     const form = make(
       "form.details",
       { onsubmit, oninput: () => showArea(false), onchange: () => showArea(true) },
       plan.order?.isForeign && make("p.hint", null, words.replacesContact),
       lacksAddress && make("p.hint", null, words.noSharedAddress),
+      choices.map((one) => button(words.deliverToSaved(addressText(one.deliveryAddress)), () => fillIn(one))),
       isDelivery && [
         make("div", null, field("pincode", hasAreas), terms, pickUp),
         field("street", isDue),
@@ -171,9 +180,12 @@ function audienceText({ order, restaurant }, typed) {
     const hasCircles = localStorage.getItem(circlesKey(restaurant.tenant));
     return hasCircles ? `${words.detailsHint} ${words.sharedInCircles}` : words.detailsHint;
   }
-  const { contact, sharing: { members, sharedWith = members, authorName } } = order;
+  const { contact, sharing: { members, sharedWith = members, authorName, choices = [] } } = order;
   const isSame = isSameAddress(typed, contact);
-  if (authorName && isSame) return `${words.addressOf(authorName)} ${words.borrowedHint}`;
+  const chosen = isSame ? undefined : choices.find((one) => isSameAddress(typed, one));
+  const author = isSame ? authorName : chosen?.authorName;
+  if (author) return `${words.addressOf(author)} ${words.borrowedHint}`;
+  if (chosen) return words.sharedAsBefore;
   const others = isSame ? sharedWith : members;
   return others.length > 0 ? `${words.addressSeenBy(names(others))} ${words.sharedHint}` : words.detailsHint;
 }

@@ -149,6 +149,21 @@ export class DietaryNote {
     return fits;
   }
 
+  /**
+   * Adds what the guest has told a circle on another device, for this one's other orders.
+   *
+   * @param {string} circle @param {string} member @param {string} text
+   */
+  learn(circle, member, text) {
+    const membership = `${circle} ${member}`;
+    const unknown = linesOf(text).filter((line) => !this.delivered[membership]?.includes(line));
+    if (unknown.length === 0) return;
+    const joined = linesOf(this.#remembered, ...unknown).join("\n");
+    if (joined.length > maxLength) return;
+    this.#remember(joined);
+    this.#markDelivered(membership, unknown);
+  }
+
   /** Takes over what a dish's note says about the person. @returns The rest. */
   takeFrom(note = "") {
     const lines = note.split("\n");

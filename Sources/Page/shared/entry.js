@@ -253,7 +253,13 @@ const comeBack = ({ sessionId, tenantId, circle, guest }) =>
  */
 export async function returnToOrder(tenant, circle, order) {
   const path = `/circles/${encodeURIComponent(circle)}/orders/${encodeURIComponent(order)}`;
-  const entry = { ...await ofVisitor(tenant)(path), at: Date.now(), circle };
+  const { guest } = JSON.parse(localStorage.getItem(keys.entry(order)) ?? "{}");
+  const place = await ofVisitor(tenant)(path).catch((error) => {
+    // After leaving, only the secret of the device that has ordered opens a share.
+    if (error.code !== "not_member" || !guest) throw error;
+    return ofVisitor(tenant, guest)(path);
+  });
+  const entry = { ...place, at: Date.now(), circle, guest };
   keep(entry);
   return entry;
 }

@@ -66,6 +66,9 @@ extension OrderCommand: RoomCommand {
       hasher.combine("remove_participant")
       hasher.combine(id.value)
       hasher.combine(removeItems)
+    case .mergeSeat(let other):
+      hasher.combine("merge_seat")
+      hasher.combine(other.value)
     case .transferOwnership(let heir):
       hasher.combine("transfer_ownership")
       hasher.combine(heir.value)

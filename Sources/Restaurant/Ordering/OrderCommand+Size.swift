@@ -21,7 +21,8 @@ extension OrderCommand {
       case .updateSplit(.custom(let parts)), .updateSplit(.percentage(let parts)), .updateSplit(.shares(let parts)):
         parts.keys.reduce(0) { $0 + $1.value.utf8.count + 64 }
       case .leave, .updateSplit, .payFor, .finalize, .lock, .unlock, .cancel, .ready, .removeParticipant,
-        .dismiss, .transferOwnership, .takeOver, .setDeadline, .setLimits, .setCharges, .setFulfilment, .undo:
+        .dismiss, .mergeSeat, .transferOwnership, .takeOver, .setDeadline, .setLimits, .setCharges, .setFulfilment,
+        .undo:
         0
       }
     return Self.plainBytes + texts

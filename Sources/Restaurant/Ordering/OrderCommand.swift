@@ -27,6 +27,8 @@ public indirect enum OrderCommand: Sendable, Equatable {
   case removeParticipant(ParticipantID, removeItems: Bool)
   /// The records withdraw the sender's access, even if they have left already. Clients cannot send this.
   case dismiss
+  /// The records give the sender the items and the role of another seat of theirs, which ends. Clients cannot send this.
+  case mergeSeat(ParticipantID)
   case transferOwnership(to: ParticipantID)
   /// Makes the sender the owner, if the owner has been away for long enough.
   case takeOver

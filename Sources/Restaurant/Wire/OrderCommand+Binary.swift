@@ -50,6 +50,7 @@ extension OrderCommand: PeerCommand {
     case setFulfilment = 25
     case takeOver = 26
     case setDietaryNote = 27
+    case mergeSeat = 28
   }
 
   private var kind: Kind {
@@ -69,6 +70,7 @@ extension OrderCommand: PeerCommand {
     case .ready: .ready
     case .setDietaryNote: .setDietaryNote
     case .removeParticipant: .removeParticipant
+    case .mergeSeat: .mergeSeat
     case .transferOwnership: .transferOwnership
     case .setDeadline: .setDeadline
     case .setLimits(let limits):
@@ -120,7 +122,7 @@ extension OrderCommand: PeerCommand {
     case .removeParticipant(let participant, let removeItems):
       writer.write(participant.value)
       writer.write(removeItems)
-    case .transferOwnership(let heir): writer.write(heir.value)
+    case .transferOwnership(let id), .mergeSeat(let id): writer.write(id.value)
     case .setDeadline(let deadline): writer.write(optional: deadline) { $0.write(signed: $1.millis) }
     case .setLimits(let limits):
       writer.write(optional: limits.maxItems) { $0.write(signed: Int64($1)) }
@@ -186,6 +188,7 @@ extension OrderCommand: PeerCommand {
     case .ready: return .ready(try reader.flag())
     case .removeParticipant:
       return try .removeParticipant(ParticipantID(reader.text()), removeItems: reader.flag())
+    case .mergeSeat: return .mergeSeat(ParticipantID(try reader.text()))
     case .transferOwnership: return .transferOwnership(to: ParticipantID(try reader.text()))
     case .setDeadline: return .setDeadline(try reader.optionalTime())
     case .setLimits: return .setLimits(try LimitsRequest(from: &reader))

@@ -137,7 +137,7 @@ extension SplitMix64 {
         .init(
           tax: optional { $0.chargeRequest() }, delivery: optional { $0.chargeRequest() },
           tip: optional { $0.chargeRequest() }, discount: optional { $0.chargeRequest() }, isTenants: once(in: 2)))
-    case 18: .dismiss
+    case 18: pick([.dismiss, .mergeSeat(ParticipantID(text()))])
     case 19:
       .setFulfilment(
         Fulfilment(

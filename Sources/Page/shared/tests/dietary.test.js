@@ -73,3 +73,11 @@ Deno.test("a device code does not bring a removed note back", async () => {
   new DietaryNote("t").adopt(text, delivered);
   same(await enter("m", ""), "kiwi");
 });
+
+Deno.test("what a circle was told on another device reaches this one's other orders", async () => {
+  newBrowser("nuts");
+  await enter("m", "");
+  new DietaryNote("t").learn("c", "m", "kiwi");
+  same(await enter(undefined, ""), "nuts\nkiwi");
+  same(await enter("m", "kiwi"), "kiwi");
+});

@@ -77,6 +77,8 @@ export default {
   circleInvitation: (who, circle, restaurant) => `${who} invites you to ${circle}, to order together at ${restaurant}:`,
   /** @param {number} days */
   circleLinkHint: (days) => `Anyone with this link can join, for ${days} days. They need no account and no app.`,
+  /** @param {string} name @param {string} circle */
+  newPhoneInvitation: (name, circle) => `Only for ${name}, to use ${circle} on a new phone. Do not forward it:`,
   inviteByNumber: "Add by phone number",
   /** @param {string} name */
   linkFor: (name) => `Link for ${name}`,
@@ -138,6 +140,7 @@ export default {
   makeOwnerTitle: (name) => `Make ${name} the owner?`,
   makeOwnerMeans: "Only the owner can rename the group and remove members. You stay a member.",
   leaveMeans: "You also leave a running order. To come back, you need a new invitation.",
+  leaveOwing: "You still have a share to pay. It stays in My orders on the device with which you ordered.",
   otherDevice: "Use on another device",
   deviceCodeHint: "Scan this with your other device, or open My orders there and enter the code.",
   deviceCodeWarning:

@@ -45,7 +45,11 @@ export default {
     "After ordering, change that under My orders, Members. Only the restaurant sees your number. All is saved on this device.",
   /** @param {string} name */
   addressOf: (name) => `${name} shares this address with you.`,
-  borrowedHint: "It is not saved on this device. Only the restaurant sees your number.",
+  /** @param {string} address */
+  deliverToSaved: (address) => `Use ${address}`,
+  sharedAsBefore: "The same members as before see your address. My orders names them, under Members.",
+  borrowedHint:
+    "Your changes hold only for this order, and this device does not keep it. Only the restaurant sees your number.",
   noSharedAddress:
     "Enter the address. If another member has one saved, they can show it to you for next time, under My orders, Members.",
   needsCountryCode: "Begin your phone number with + and your country’s code.",

@@ -125,6 +125,22 @@ extension Decision {
       + [.participantLeft(id, name: leaver.name, reason: .removed, revokesTokens: true)]
   }
 
+  /// Also in a locked order, and after the other seat has left.
+  func mergeSeat(_ other: ParticipantID) -> [OrderEvent] {
+    guard other != actor.id else { return [.unchanged] }
+    var events: [OrderEvent] = order.owner == other ? [.ownershipTransferred(to: actor.id)] : []
+    for var item in order.items where item.addedBy == other {
+      (item.addedBy, item.addedByName) = (actor.id, actor.name)
+      events.append(.itemUpdated(item))
+    }
+    var split = order.split
+    split.movePart(of: other, to: actor.id)
+    if split != order.split { events.append(.splitUpdated(split, payers: order.payers)) }
+    return events + [
+      .participantLeft(other, name: order.participant(other)?.name ?? "", reason: .left, revokesTokens: true)
+    ]
+  }
+
   func transferOwnership(to heir: ParticipantID) throws(OrderRejection) -> [OrderEvent] {
     try requireOwner(to: "hand the order over")
     _ = try participant(heir)

@@ -63,6 +63,7 @@ public enum OrderLogic: RoomLogic {
       guard let order = state.order else { throw OrderRejection(.notJoined, "participantId has never joined") }
       try order.requireRunning(at: moment.now)
       return order.departure(of: participant, revokingTokens: true)
+    case .mergeSeat(let other): return try running().mergeSeat(other)
     case .transferOwnership(let heir): return try running().transferOwnership(to: heir)
     case .takeOver: return try running().takeOver()
     case .setDeadline(let deadline): return try running().setDeadline(deadline)

@@ -68,7 +68,7 @@ extension CollaborativeOrders {
   /// Gives a participant the note of their membership. If they have lost that or their seat meanwhile, they leave the room.
   ///
   /// - Throws: `not_member`.
-  func restoreDietaryNote(
+  private func restoreDietaryNote(
     of memberID: String, in circle: Circle, as participant: ParticipantID, to view: CollaborativeOrderView
   )
     async throws -> CollaborativeOrderView

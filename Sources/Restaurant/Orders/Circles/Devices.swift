@@ -102,13 +102,13 @@ extension OwnCircles {
         throw RecordRejection(.alreadyMember, "this browser has made the code: enter it on the other device")
       }
       let circles = try records.circles(visitor.tenant, ofBrowser: first)
-      let merges = try circles.flatMap { try records.link(visitor, toBrowser: first, in: $0, merge: merge, at: now) }
+      let merges = try circles.map { try records.link(visitor, toBrowser: first, in: $0, merge: merge, at: now) }
       guard try records.circleCount(ofBrowser: visitor.browser) <= Circle.maxPerPerson else {
         throw RecordRejection(.limitExceeded, "a browser is in at most \(Circle.maxPerPerson) circles")
       }
       return (try row["sealed"] as String, circles.count { $0.status == .active }, merges)
     }
-    for (circle, twin) in merges { try await finishMerge(in: circle, of: visitor, twin: twin) }
+    for (circle, seats) in merges { try await mergeSeats(seats, in: circle, of: visitor) }
     return (try code.open(sealed), count)
   }
 
@@ -143,25 +143,25 @@ extension OwnCircles {
 }
 
 extension RecordTransaction {
-  /// - Returns: for each twin that has gone, the changed circle and the twin's seat in the running order.
+  /// - Returns: the changed circle, and after a merge the seats that its members have had in the running order.
   fileprivate func link(
     _ visitor: Visitor, toBrowser first: String, in before: Circle, merge isConfirmed: Bool, at now: Timestamp
   )
-    throws -> [(Circle, Circle.Seat?)]
+    throws -> (Circle, [Circle.Seat])
   {
-    guard let member = before[browser: first] else { return [] }
+    guard let member = before[browser: first] else { return (before, []) }
     let twins = before.members.filter {
       $0.browsers.contains(visitor.browser) || $0.status == .accepted && $0.id == before[visitor]?.id
     }
-    var (circle, seats) = (before, [Circle.Seat?]())
+    var (circle, seats) = (before, [Circle.Seat]())
     for twin in twins where twin.id != member.id && before.status == .active {
       try circle.merge(twin, into: circle.requireMember(id: member.id), isConfirmed: isConfirmed, at: now)
-      seats.append(try runningSeat(of: twin, in: before, at: now))
+      seats += try [member, twin].compactMap { try runningSeat(of: $0, in: before, at: now) }
       try merge(twin, into: member, of: before, isTrusted: isConfirmed)
     }
     try circle.add(browser: visitor.browser, to: member, at: now)
     try update(circle, from: before)
-    return seats.map { (circle, $0) }
+    return (circle, seats)
   }
 
   /// Deletes what a browser has outside of circles.

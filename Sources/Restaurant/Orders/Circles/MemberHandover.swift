@@ -102,30 +102,40 @@ extension OwnCircles {
     for room in rooms { try await orders.update(room) }
   }
 
-  /// Brings a merge into the running order. Of two seats the member keeps the host's, or else one with dishes, and gets both notes
-  /// there. The other leaves, unless it has dishes, too.
+  /// Leaves a member one seat in the running order, with all their dishes and notes. Until the feature level allows that, another
+  /// seat with dishes stays.
   ///
-  /// - Parameter twin: the seat that the twin had in it.
-  func finishMerge(in circle: Circle, of visitor: Visitor, twin: Circle.Seat?) async throws {
-    let now = directory.now()
-    guard let member = circle[visitor],
-      let own = try await directory.store.readRecords({ try $0.runningSeat(of: member, in: circle, at: now) })
+  /// - Parameter former: those that they and their twin have had in it.
+  func mergeSeats(_ former: [Circle.Seat], in circle: Circle, of visitor: Visitor) async throws {
+    guard let room = former.first?.room, let member = circle[visitor], let state = try await reachableOrder(in: room),
+      !state.status.isTerminal
     else { return }
+    func isBusy(_ id: ParticipantID) -> Bool {
+      state.items.contains { $0.addedBy == id } || id == state.owner && state.participant(id) != nil
+    }
+    let seats = former.filter { state.participant($0.participant) != nil || isBusy($0.participant) }
+    guard !seats.isEmpty else { return }
+    let canMerge = try await directory.write(circle.tenant) { records in
+      // The host's seat has the order's contact.
+      if member.phone == nil, let host = seats.first(where: { $0.participant == state.participant(state.owner)?.id }) {
+        try records.add(host, to: member, in: circle, replacing: true)
+      }
+      return try records.supports(.memberProfiles)
+    }
+    let caller = CircleOrderRequest.Caller.visitor(visitor, try await guests.rule(of: circle.tenant))
     do {
-      guard try await reachableOrder(in: own.room)?.status.isTerminal == false else { return }
-      let view = try await orders.ask(nil, inOrderOf: own.room)
-      func rank(_ seat: Circle.Seat) -> Int {
-        seat.participant == view.state.owner ? 2 : view.state.items.contains { $0.addedBy == seat.participant } ? 1 : 0
+      let own = try await orders.enter(
+        CircleOrderRequest(tenant: circle.tenant, caller: caller, target: .room(room, circle: circle.id))
+      ).seat.participant.id
+      for other in seats.map(\.participant) where other != own {
+        if canMerge {
+          _ = try await orders.ask(orders.operation(.mergeSeat(other), by: own), room)
+        } else if !isBusy(other) {
+          try await orders.dismiss(other, from: room)
+        }
       }
-      let twin = twin ?? own
-      let (kept, other) = member.phone == nil && rank(twin) > rank(own) ? (twin, own) : (own, twin)
-      if kept != own {
-        try await directory.write(circle.tenant) { try $0.add(kept, to: member, in: circle, replacing: true) }
-      }
-      if other != kept, rank(other) == 0 { try await orders.dismiss(other.participant, from: own.room) }
-      _ = try await orders.restoreDietaryNote(of: member.id, in: circle, as: kept.participant, to: view)
-    } catch is RefusalNotice {
-      // The order has ended, or they have left it. The code is used up, so the request must succeed.
+    } catch  where error is RefusalNotice || error is RecordRejection {
+      // The order has ended, or takes nobody. The code is used up, so the request must succeed.
     }
   }
 }

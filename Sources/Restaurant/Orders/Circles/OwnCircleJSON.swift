@@ -59,6 +59,7 @@ extension JSONWriter {
     field("id", circle.id)
     field("name", circle.name)
     field("type", circle.kind.rawValue)
+    field("dietaryNote", view.dietaryNote)
     field("mayStartOrder", view.mayStartOrder)
     field("originSessionId", view.member.origin?.room.name)
     objects("members", circle.members) { writer, member in

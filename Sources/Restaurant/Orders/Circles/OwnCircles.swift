@@ -22,6 +22,8 @@ package struct OwnCircle: Sendable {
   package var running: Running?
   /// The last order, recent ones, and those that this member has not paid.
   var receipts: [Receipt] = []
+  /// The member's own, if it was asked for.
+  var dietaryNote: String?
 }
 
 /// What visitors of a restaurant's page do with their circles, where that concerns orders.
@@ -39,7 +41,7 @@ package struct OwnCircles: Sendable {
   /// The visitor's circles, newest first, and whether the tenant sends messages.
   ///
   /// - Parameter rooms: the orders that the browser remembers. Circles that were made from them become its own here.
-  package func list(of visitor: Visitor, rooms: Set<RoomID> = []) async throws -> (
+  package func list(of visitor: Visitor, rooms: Set<RoomID> = [], withNotes: Bool = false) async throws -> (
     circles: [OwnCircle], sendsMessages: Bool
   ) {
     let entries = try await directory.sittings.entries(visitor.tenant, to: Array(rooms), key: visitor.key)
@@ -47,8 +49,10 @@ package struct OwnCircles: Sendable {
     let (now, rule) = (directory.now(), try await guests.rule(of: visitor.tenant))
     let (found, sendsMessages) = try await directory.store.readRecords { records in
       let bounded = BoundedReads(records)
-      let circles = try records.circles(of: visitor).map {
-        try bounded.view(of: $0, for: visitor, under: rule, at: now)
+      let circles = try records.circles(of: visitor).map { circle in
+        var view = try bounded.view(of: circle, for: visitor, under: rule, at: now)
+        if withNotes { view.dietaryNote = try records.profile(of: view.member, in: circle).dietaryNote }
+        return view
       }
       return (circles, try records.sendsMessages(visitor.tenant))
     }
@@ -150,19 +154,23 @@ package struct OwnCircles: Sendable {
       )
     }
     try await updateRunningOrders { [try $0.preview(code, of: visitor.tenant, at: now).circle] }
-    let join = try await orders.write(visitor.tenant) { records in
+    let (join, former) = try await orders.write(visitor.tenant) { records in
       try plan(in: records).ended
     } _: { records in
       let (join, ended) = try plan(in: records)
+      let former = try [join.replaced, join.twin].compactMap { member in
+        try member.flatMap {
+          $0.status == .accepted ? try records.runningSeat(of: $0, in: join.link.circle, at: now) : nil
+        }
+      }
       if let replaced = join.replaced {
         try records.handOver(replaced, by: join, running: ended.first)
         if let twin = join.twin { try records.merge(twin, into: replaced, of: join.link.circle) }
       }
       try directory.circles.save(join, in: records, at: now)
-      return (join, ended)
+      return ((join, former), ended)
     }
-    // The twin's seat is the member's now.
-    if join.twin != nil { try await finishMerge(in: join.circle, of: visitor, twin: nil) }
+    try await mergeSeats(former, in: join.circle, of: visitor)
     return join.circle
   }
 

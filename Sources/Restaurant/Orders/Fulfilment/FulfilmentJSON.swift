@@ -78,11 +78,20 @@ extension JSONWriter {
     money("minimum", shown.fulfilment.minimum, shown.currency)
     field("isComplete", shown.fulfilment.isComplete)
     field("contact", shown.contact)
+  }
+
+  /// Agents do not get this: they know a caller only by a spoken number.
+  package mutating func fulfilment(forForm shown: ShownFulfilment) {
+    fulfilment(shown: shown)
     guard let sharing = shown.sharing else { return }
     object("addressSharing") { writer in
       writer.field("members", sharing.members)
       if let names = sharing.sharedWith { writer.field("sharedWith", names) }
       writer.field("authorName", sharing.author)
+      writer.objects("choices", sharing.choices) { writer, choice in
+        writer.field("authorName", choice.author)
+        choice.contact.writeFields(to: &writer)
+      }
     }
   }
 

@@ -89,7 +89,7 @@ extension CollaborativeOrders {
     return view
   }
 
-  func ask(_ operation: Operation<OrderCommand>?, inOrderOf room: RoomID) async throws -> CollaborativeOrderView {
+  func ask(_ operation: Operation<OrderCommand>, inOrderOf room: RoomID) async throws -> CollaborativeOrderView {
     let (sequence, state) = try await ask(operation, room)
     guard let state else { throw RecordRejection(.orderNotFound, "the order has not begun") }
     return CollaborativeOrderView(in: room, state, at: sequence)

@@ -1,3 +1,4 @@
+import JSONText
 import Ordering
 import RecordsTesting
 import RoomCore
@@ -146,7 +147,7 @@ struct MemberTests {
   }
 
   @Test(
-    "a code merges an evident twin with their note, and anybody else only if they confirm it",
+    "a code merges an evident twin with their note and dishes, and anybody else only if they confirm it",
     arguments: Engine.allCases, [false, true])
   func twins(engine: Engine, isLink: Bool) async throws {
     try await withNotices(engine) { scene in
@@ -167,10 +168,14 @@ struct MemberTests {
       try await home.own.rename(home["Asha"], to: "RAVI")
       for name in ["Asha", "Nani"] { #expect(try await refusal { try await becomeRavi(name) } == .mergeRequired) }
       let host = try await home.own.order(with: id, by: home["Asha"])
-      for name in ["Ravi", "Safari"] { _ = try await home.own.order(with: id, by: home[name]) }
+      for name in ["Ravi", "Safari"] {
+        let dish = OrderCommand.NewItem(dishName: "Dal", dishType: .veg, quantity: 1, price: 120)
+        try await home.act(.addItem(dish), at: home.own.order(with: id, by: home[name]))
+      }
       try await becomeRavi("Safari")
       let order = try await home.state(at: host)
       #expect(order.participants.count == 2 && Array(order.dietaryNotes.values) == ["no milk\nno nuts"])
+      #expect(order.items.count == 2 && Set(order.items.map(\.addedBy)) == Set(order.dietaryNotes.keys))
       #expect(try await home.circleNames(of: home["Ravi"]).isEmpty == isLink)
       try await becomeRavi("Asha", from: "Safari", merge: true)
       #expect(

@@ -9,6 +9,8 @@ import Store
 struct AddressSharing: Sendable {
   /// Who would see a new address.
   let members: [String]
+  /// The addresses that the member may choose, with their authors unless it is their own.
+  let choices: [(author: String?, contact: Contact)]
   /// Who sees the present one, if it is the member's own.
   var sharedWith: [String]?
   /// Whose it is otherwise.
@@ -68,12 +70,15 @@ extension RecordTransaction {
     throws -> AddressSharing?
   {
     guard reader == state.owner, let (circle, host) = try membership(of: reader, in: room, state) else { return nil }
-    var sharing = AddressSharing(members: circle.audience(for: host).map(\.shownName))
+    let visible = try addresses(in: circle).visible(to: host)
+    var sharing = AddressSharing(
+      members: circle.audience(for: host).map(\.shownName),
+      choices: visible.map { ($0.author.id == host.id ? nil : $0.author.shownName, $0.contact) })
     guard let entered, let contact = entered.shown(to: reader), contact.address != nil else { return sharing }
     if entered.addressSource == nil {
       sharing.sharedWith = entered.audience?.filter { $0 != host.id }.compactMap { circle[id: $0]?.shownName }
     } else {
-      sharing.author = try addresses(in: circle).visible(to: host).source(of: contact, by: host)?.author.shownName
+      sharing.author = visible.source(of: contact, by: host)?.author.shownName
       if sharing.author == nil { sharing.sharedWith = [] }
     }
     return sharing

@@ -47,7 +47,9 @@ struct OwnCircleRoutes: Sendable {
 
   private func members(_ router: RouteGroup) {
     asVisitor(.post, "search", router) { call in
-      let found = try await own.list(of: call.visitor, rooms: Set(try VisitsRequest(call.body).rooms))
+      let found = try await own.list(
+        of: call.visitor, rooms: Set(try VisitsRequest(call.body).rooms),
+        withNotes: call.record.request.query("include") == "dietaryNote")
       return .object { writer in
         writer.objects("circles", found.circles) { $0.circle($1) }
         writer.field("sendsMessages", found.sendsMessages)

@@ -43,13 +43,13 @@ struct FulfilmentRoutes: Sendable {
     rooms.answer(.get, "fulfilment", in: router) { caller, _ in
       let shown = try await directory.fulfilment.get(
         in: caller.room, try caller.requireOrder(), shownTo: try caller.requireParticipant())
-      return .object { $0.fulfilment(shown: shown) }
+      return .object { $0.fulfilment(forForm: shown) }
     }
     rooms.answer(.put, "fulfilment", in: router) { caller, body in
       let (order, participant) = (try caller.requireOrder(), try caller.requireParticipant())
       let change = try FulfilmentRequest(body).change(rule: try await services.phoneRule(of: order.tenant))
       let shown = try await services.orders.setFulfilment(change, in: caller.room, order, by: participant)
-      return .object { $0.fulfilment(shown: shown) }
+      return .object { $0.fulfilment(forForm: shown) }
     }
     rooms.answer(.post, "fulfilment/hold", in: router) { caller, _ in
       let expected = try await directory.fulfilment.holdTime(
