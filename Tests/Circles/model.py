@@ -192,7 +192,7 @@ class Circle:
         if seat := self.seat(member):
             seat.notes = member.notes
         for address in self.all_addresses:
-            if twin in address.audience and address.author is not member:
+            if twin in address.audience:
                 address.audience.add(member)
             if address.author is twin:
                 address.author = member
@@ -214,17 +214,20 @@ class Circle:
         member.notes = member.notes if is_new_phone else frozenset()
         member.person, member.customer, member.browsers, member.origin = browser.person, browser.customer, [], None
 
+    def has_customer(self, person: Person) -> bool:
+        return any(member.customer is person and member.status != "pending" for member in self.members)
+
     def is_unambiguous(self, person: Person) -> bool:
         """Whether an erasure need not guess which guest's note is theirs."""
         users = {seat.member for seat in self.seats if seat.is_known_as(person) and seat.member in self.members}
-        if any(member.customer is person for member in self.members) or not any(user.notes for user in users):
+        if self.has_customer(person) or not any(user.notes for user in users):
             return True
         return [m.typed_phone for m in self.members if m in users or m.person is person] == [person.phone]
 
     def erase(self, person: Person) -> set[str]:
         """Returns the notes that must be gone: those that were only in orders with the person's link or number."""
         own = [s for o in self.orders for s in o.seats if s.customer is person or (o.bill and s.is_known_as(person))]
-        is_member = any(member.customer is person for member in self.members)
+        is_member = self.has_customer(person)
         for member in self.members[:]:
             if member.customer is person:
                 self.remove(member)

@@ -130,11 +130,15 @@ export async function askContact(plan, isDue = false) {
     const showAudience = () =>
       isDelivery &&
       write(audience, audienceText(plan, { deliveryAddress: { street: typed("street") } }));
-    const choices = (isDelivery && plan.order?.sharing?.choices || []).filter((one) => !isSameAddress(one, before));
-    /** @param {Contact} choice */
-    const fillIn = ({ deliveryAddress, note = "" }) => {
-      for (const part of addressParts) form.elements[part].value = deliveryAddress?.[part] ?? "";
-      form.elements.note.value = note;
+    const saved = isDelivery && plan.order?.sharing?.choices || [];
+    const choices = saved.every((one) => isSameAddress(one, before)) ? [] : saved;
+    /** Another member's address, while the form has it. @type {Contact | undefined} */
+    let borrowed = plan.order?.sharing?.authorName ? before : undefined;
+    /** @param {Contact & { authorName?: string }} choice */
+    const fillIn = (choice) => {
+      for (const part of addressParts) form.elements[part].value = choice.deliveryAddress?.[part] ?? "";
+      form.elements.note.value = choice.note ?? "";
+      borrowed = choice.authorName ? choice : undefined;
       form.dispatchEvent(new Event("input"));
     };
     const lacksAddress = isDelivery && !known.street && choices.length === 0 &&
@@ -146,6 +150,7 @@ export async function askContact(plan, isDue = false) {
       plan.order?.isForeign && make("p.hint", null, words.replacesContact),
       lacksAddress && make("p.hint", null, words.noSharedAddress),
       choices.map((one) => button(words.deliverToSaved(addressText(one.deliveryAddress)), () => fillIn(one))),
+      saved.length > 0 && button(words.anotherAddress, () => fillIn({}), "quiet"),
       isDelivery && [
         make("div", null, field("pincode", hasAreas), terms, pickUp),
         field("street", isDue),
@@ -163,10 +168,13 @@ export async function askContact(plan, isDue = false) {
     if (hasAreas && codes.every((code) => /^\d+(-\d{5,})?$/.test(code))) form.elements.pincode.inputMode = "numeric";
     showArea(true);
     inputs.get("street")?.addEventListener("input", () => {
-      // Another member's note for the rider belongs to their address.
-      const borrowed = plan.order?.borrowed;
-      const isReplaced = !isSameAddress({ deliveryAddress: { street: typed("street") } }, borrowed);
-      if (isReplaced && typed("note") === borrowed?.note) form.elements.note.value = "";
+      if (!borrowed || isSameAddress({ deliveryAddress: { street: typed("street") } }, borrowed)) return;
+      // The rest of another member's address does not go with a new street.
+      const { deliveryAddress: { apartment, landmark } = {}, note } = borrowed;
+      for (const [name, text] of Object.entries({ apartment, landmark, note })) {
+        if (form.elements[name].value === text) form.elements[name].value = "";
+      }
+      borrowed = undefined;
     });
     form.addEventListener("input", showAudience);
     showAudience();
@@ -187,5 +195,7 @@ function audienceText({ order, restaurant }, typed) {
   if (author) return `${words.addressOf(author)} ${words.borrowedHint}`;
   if (chosen) return words.sharedAsBefore;
   const others = isSame ? sharedWith : members;
-  return others.length > 0 ? `${words.addressSeenBy(names(others))} ${words.sharedHint}` : words.detailsHint;
+  const text = others.length > 0 ? `${words.addressSeenBy(names(others))} ${words.sharedHint}` : words.detailsHint;
+  const replaces = choices.some((one) => !one.authorName && !isSameAddress(typed, one));
+  return replaces ? `${words.replacesAddress} ${text}` : text;
 }

@@ -194,7 +194,9 @@ export class DietaryNote {
         { onsubmit },
         make("label.note", null, make("span", null, words.dietaryLabel), field),
         make("p.hint", null, words.dietaryHint),
-        this.#membership && make("p.hint", null, words.dietaryInCircle),
+        this.#membership
+          ? make("p.hint", null, words.dietaryInCircle)
+          : Object.keys(this.delivered).length > 0 && make("p.hint", null, words.dietaryOutsideCircle),
         make("div.end", null, make("button.main", null, words.saveDietaryNote)),
       )];
     });

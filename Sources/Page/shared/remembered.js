@@ -35,10 +35,13 @@ export function withoutBorrowed(contact, borrowed) {
 }
 
 /** @param {Contact} [contact] */
-const streetOf = (contact) => contact?.deliveryAddress?.street?.trim().toLowerCase();
+const streetOf = (contact) => contact?.deliveryAddress?.street?.toLowerCase().match(/[^\s,.]+/g) ?? [];
 
 /** By their streets, as on the server. @param {Contact} [one] @param {Contact} [other] */
-export const isSameAddress = (one, other) => Boolean(streetOf(one)) && streetOf(one) === streetOf(other);
+export function isSameAddress(one, other) {
+  const [shorter, longer] = [streetOf(one), streetOf(other)].sort((a, b) => a.length - b.length);
+  return shorter.length > 0 && shorter.every((word, index) => word === longer[index]);
+}
 
 /** The next page in this tab puts these dishes into a cart, at present prices. @param {Again[]} items */
 export const keepDishes = (items) => sessionStorage.setItem(keys.again, JSON.stringify({ items }));

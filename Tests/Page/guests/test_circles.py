@@ -274,6 +274,14 @@ def test_an_address_stays_its_authors_and_an_onlooker_pays_nothing(serve, person
     order(ravi, "Asha shares this address", phone="9000012346")
     assert json.loads(ravi.page.evaluate("localStorage['stonepot:contact']")).keys() == {"name", "phone"}
 
+    for replace in (lambda: press(ravi.page, "Another place"), lambda: ravi.page.fill("[name=street]", "1 Hill Road")):
+        ravi.page.locator("button.where").click()
+        expect(ravi.page.locator("input[name=note]")).to_have_value("Door code")
+        replace()
+        expect(ravi.page.locator("input[name=note]")).to_have_value("")
+        press(ravi.page, "Close")
+        expect(ravi.page.get_by_role("dialog")).to_have_count(0)
+
     press(asha.page, "Delete my address")
     press(asha.page, "Delete")
     expect(asha.page.locator(".members")).to_be_visible()

@@ -30,7 +30,7 @@ struct PeerCommandTests {
         return
       }
     }
-    #expect(kinds == Set(1...27))
+    #expect(kinds == Set(1...28))
   }
 
   @Test("truncated commands and those with extra bytes are errors")

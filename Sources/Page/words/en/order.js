@@ -14,6 +14,8 @@ export default {
     "The kitchen reads this with each of your dishes, and this phone remembers it. Only the staff can tell you whether a dish is suitable.",
   dietaryInCircle:
     "Your group remembers it for your next orders, until you remove it. Others in the order can read it.",
+  dietaryOutsideCircle:
+    "Your groups and your other devices get a change only when you next order with the group from this phone.",
   saveDietaryNote: "Save",
   pickOne: "Select 1",
   /** @param {number} least @param {number} most */
@@ -47,6 +49,8 @@ export default {
   addressOf: (name) => `${name} shares this address with you.`,
   /** @param {string} address */
   deliverToSaved: (address) => `Use ${address}`,
+  anotherAddress: "Another place",
+  replacesAddress: "This replaces your earlier address in the group.",
   sharedAsBefore: "The same members as before see your address. My orders names them, under Members.",
   borrowedHint:
     "Your changes hold only for this order, and this device does not keep it. Only the restaurant sees your number.",

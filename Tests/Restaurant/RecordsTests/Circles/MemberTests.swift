@@ -210,7 +210,8 @@ struct MemberTests {
       try await home.deliver(with: id, by: home["Asha"], to: ashas)
       _ = try await home.own.join(by: home.link(.anybody, to: id), as: home["Later"], called: "Later")
       let own = Address(street: "1 Hill Road")
-      for (address, note) in [(own, ashas.note), (ashas.address, "Door 4711, call me")] {
+      for (address, note) in [(own, ashas.note), (Address(street: "7 lake view, by the temple"), "Door 4711, call me")]
+      {
         scene.clock.advance(by: .seconds(60))
         try await home.deliver(
           with: id, by: home["Ravi"], to: Contact(name: "R", phone: ravi, address: address, note: note))

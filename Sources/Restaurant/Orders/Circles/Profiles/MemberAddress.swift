@@ -24,9 +24,13 @@ struct MemberAddress: Sendable {
 }
 
 extension Contact {
+  /// Also if one of them has further words behind it, such as "near the temple".
   func hasStreet(of other: Contact) -> Bool {
-    address?.street != nil && address?.street?.folded == other.address?.street?.folded
+    let (own, theirs) = (streetWords, other.streetWords)
+    return !own.isEmpty && !theirs.isEmpty && zip(own, theirs).allSatisfy(==)
   }
+
+  private var streetWords: [Substring] { address?.street?.folded.split { " ,.".contains($0) } ?? [] }
 }
 
 extension [MemberAddress] {
