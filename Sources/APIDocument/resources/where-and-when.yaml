@@ -174,7 +174,7 @@ schemas:
       isComplete: {type: boolean, description: Whether the contact has all that this type needs.}
       contact?: {allOf: [Contact], description: Only for the participant who has entered it.}
       addressSharing?:
-        description: Who else is offered the address in later orders, by name. Only for a member who hosts an order of their circle.
+        description: Who else is offered the address in later orders, by name. Only for a member who hosts a running order of their circle.
         properties:
           members: {type: array, items: string, description: Who would see a new address.}
           sharedWith?: {type: array, items: string, description: "Who sees the present one, if it is the host's own."}

@@ -2612,7 +2612,7 @@ export type Fulfilment = {
   "isComplete": boolean;
   /** Only for the participant who has entered it. */
   "contact"?: Contact;
-  /** Who else is offered the address in later orders, by name. Only for a member who hosts an order of their circle. */
+  /** Who else is offered the address in later orders, by name. Only for a member who hosts a running order of their circle. */
   "addressSharing"?: {
     /** Who would see a new address. */
     "members": string[];

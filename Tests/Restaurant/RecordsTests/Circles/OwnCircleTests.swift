@@ -291,6 +291,9 @@ struct OwnCircleTests {
       let again = try await home.own.place(in: hosted.room, of: id, for: home["new phone"])
       let outcome = try await scene.node.orders.outcome(in: again.room, home.state(at: again), for: again.participant)
       #expect(try await home.contact(at: again) == nil && outcome?.placed.map(\.contact) == [nil])
+      let form = try await scene.node.directory.fulfilment.get(
+        in: hosted.room, home.state(at: hosted), shownTo: hosted.participant)
+      #expect(form.sharing == nil, "the lost phone has this seat, too")
       #expect(try await home.state(at: running).participants.map(\.name) == ["Asha"])
       _ = try await home.own.order(with: id, by: home["new phone"])
       #expect(

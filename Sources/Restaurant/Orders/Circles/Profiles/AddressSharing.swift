@@ -65,11 +65,13 @@ extension RecordTransaction {
     return entered
   }
 
-  /// - Returns: nil unless the reader hosts an order of their circle.
+  /// - Returns: nil unless the reader hosts a running order of their circle. A lost phone can still open its past orders.
   func sharing(of entered: OrderContact?, in room: RoomID, _ state: CollaborativeOrder, for reader: ParticipantID)
     throws -> AddressSharing?
   {
-    guard reader == state.owner, let (circle, host) = try membership(of: reader, in: room, state) else { return nil }
+    guard reader == state.owner, !state.status.isTerminal,
+      let (circle, host) = try membership(of: reader, in: room, state)
+    else { return nil }
     let visible = try addresses(in: circle).visible(to: host)
     var sharing = AddressSharing(
       members: circle.audience(for: host).map(\.shownName),
