@@ -17,8 +17,13 @@ public enum FeatureLevel: Int, Sendable {
   /// Remembered splits leave out onlookers, and contacts can be hidden from the participant who has entered them.
   case memberProfiles = 6
 
+  /// No node gets much more than its share of the slots.
+  public static let boundedPlacement = memberProfiles
+
   /// This program's, and that of a new store.
   public static let current = memberProfiles
+
+  static let query = "SELECT CAST(value AS integer) FROM meta WHERE key = 'feature_level'"
 }
 
 extension RecordTransaction {

@@ -11,6 +11,7 @@ enum PostgresDatabase {
     let origin: String
     /// The values stored at the last check of the history. Earlier versions stored no origin.
     let noted: (timeline: Int64, origin: String?)
+    let featureLevel: Int
 
     /// Whether the history was checked on this server.
     var isNoted: Bool { noted.timeline == timeline.number && (noted.origin ?? origin) == origin }
@@ -93,12 +94,14 @@ enum PostgresDatabase {
     }
     let cluster = try label(connection, settings).identity().cluster
     // One statement, because another connection may start a history at any time.
-    let columns = ["history", "timeline", "origin"].map { "max(value) FILTER (WHERE key = '\($0)')" }
+    let columns = ["history", "timeline", "origin", "feature_level"].map { "max(value) FILTER (WHERE key = '\($0)')" }
     let row = try connection.run("SELECT \(columns.joined(separator: ", ")) FROM \(PostgresSchema.name).meta")
     let identity = StoreIdentity(cluster: cluster, history: row.asText(0) ?? "")
     let noted = (row.asText(1).flatMap { Int64($0) } ?? 0, row.asText(2))
     let timeline = PostgresTimeline(system: connection.server.system, number: connection.server.timeline ?? noted.0)
-    return Greeting(identity: identity, timeline: timeline, origin: try origin(connection), noted: noted)
+    return Greeting(
+      identity: identity, timeline: timeline, origin: try origin(connection), noted: noted,
+      featureLevel: row.asText(3).flatMap { Int($0) } ?? 0)
   }
 
   /// Only for new stores: an existing one has already refused what it cannot encode.

@@ -120,6 +120,9 @@ final class PostgresHistory: Sendable {
   /// The present server's timeline.
   var timeline: PostgresTimeline { state.withLock { $0.timeline } }
 
+  /// As a new connection has last found it.
+  var featureLevel: Int { state.withLock { $0.verified?.featureLevel ?? 0 } }
+
   func report(to statistics: inout StoreStatistics) {
     state.withLock { state in
       statistics.historyChanges = state.historyChanges

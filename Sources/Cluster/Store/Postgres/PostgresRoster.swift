@@ -26,6 +26,9 @@ final class PostgresRoster: Sendable {
 
   private let slots = Mutex(Slots())
   private let heartbeats = Mutex<[Heartbeat]>([])
+  let featureLevel: Atomic<Int>
+
+  init(featureLevel: Int) { self.featureLevel = Atomic(featureLevel) }
 
   /// 48 bits, so that sums do not overflow.
   private static func hash(of text: String, seed: String) -> String {
@@ -49,18 +52,16 @@ final class PostgresRoster: Sendable {
     """
 
   private static let readTokens = PostgresStatement(
-    "slot_tokens",
-    """
-    SELECT string_agg(key, '') FROM \(tokenRows)
-      AND (SELECT value::int FROM meta WHERE key = 'feature_level') >= \(FeatureLevel.sharedEventBodies.rawValue)
-    """)
+    "slot_tokens", "SELECT string_agg(key, ''), (\(FeatureLevel.query)) FROM \(tokenRows)")
 
   /// Finds changes that have left no token, such as an operator's own SQL.
   private static let hashInterval = Duration.seconds(10)
 
   func slots(from connection: PostgresConnection) throws -> [SlotRecord] {
     var known = slots.withLock { $0 }
-    let (tokens, now) = (try connection.run(Self.readTokens).asText(0), connection.clock.now)
+    let (row, now) = (try connection.run(Self.readTokens), connection.clock.now)
+    featureLevel.store(row.int(0, 1), ordering: .relaxed)
+    let tokens = row.int(0, 1) >= FeatureLevel.sharedEventBodies.rawValue ? row.asText(0) : nil
     if tokens != nil, tokens == known.tokens, now < known.hashedAt + Self.hashInterval { return known.records }
     (known.tokens, known.hashedAt) = (tokens, now)
     if try connection.run(Self.slotSum).int64(0, 0) != known.hashes.reduce(0, +) {

@@ -13,13 +13,14 @@ public final class PostgresStore: RoomStore {
   private let settings: PostgresConfiguration
   private let writer: PostgresWriter
   private var sessions: PostgresSessions { writer.sessions }
-  private let roster = PostgresRoster()
+  private let roster: PostgresRoster
   private let clock: PostgresClock?
   private let tasks: [Task<Void, Never>]
 
   private init(_ settings: PostgresConfiguration, _ writer: PostgresWriter) {
     self.settings = settings
     self.writer = writer
+    roster = PostgresRoster(featureLevel: writer.history.featureLevel)
     let clock = settings.clock.map { PostgresClock($0, logger: settings.logger) }
     self.clock = clock
     guard let markInterval = settings.markInterval else {
@@ -63,6 +64,7 @@ public final class PostgresStore: RoomStore {
     statistics.connectionWaits = sessions.waits
     statistics.commitFailure = writer.failure
     statistics.clockOffset = clock?.offset
+    statistics.featureLevel = roster.featureLevel.load(ordering: .relaxed)
     writer.history.report(to: &statistics)
     return statistics
   }

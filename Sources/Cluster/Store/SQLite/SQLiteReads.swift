@@ -164,20 +164,22 @@ enum SQLiteReads {
   struct Slots {
     /// Grows with each claim and each release.
     let progress: Int64?
+    let featureLevel: Int?
     let records: [SlotRecord]
   }
 
   static func slots(unlessStill known: Slots?, from database: SQLiteConnection) throws -> Slots {
-    let sum = try database.cached("SELECT 2 * sum(epoch) - count(owner) FROM slots")
-    let progress = try sum.rows { sum.int64(0) }.first
-    if let known, known.progress == progress { return known }
+    let sum = try database.cached(
+      "SELECT 2 * sum(epoch) - count(owner), (SELECT value FROM meta WHERE key = 'feature_level') FROM slots")
+    let found = try sum.rows { (progress: sum.int64(0), level: sum.int(1)) }.first
+    if let known, known.progress == found?.progress, known.featureLevel == found?.level { return known }
     let statement = try database.cached("SELECT slot, epoch, owner FROM slots ORDER BY slot")
     let records = try statement.rows {
       SlotRecord(
         slot: Slot(statement.int(0)), epoch: Epoch(statement.int64(1)),
         owner: statement.isNull(2) ? nil : NodeID(statement.string(2)))
     }
-    return Slots(progress: progress, records: records)
+    return Slots(progress: found?.progress, featureLevel: found?.level, records: records)
   }
 
   // MARK: Nodes

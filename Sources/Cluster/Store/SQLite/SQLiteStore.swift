@@ -60,13 +60,13 @@ public final class SQLiteStore: RoomStore {
   }
 
   public var statistics: StoreStatistics {
+    var statistics = StoreStatistics()
     switch access {
-    case .writer(let writer): return writer.statistics
-    case .readOnly(let readers):
-      var statistics = StoreStatistics()
-      statistics.readDepth = readers.depth
-      return statistics
+    case .writer(let writer): statistics = writer.statistics
+    case .readOnly(let readers): statistics.readDepth = readers.depth
     }
+    if let level = knownSlots.withLock({ $0?.featureLevel }) { statistics.featureLevel = level }
+    return statistics
   }
 
   /// Reads a pragma of the writing connection, for tests.
