@@ -115,6 +115,8 @@ Cluster:
     slots that this node owns; all nodes together have 1024
   slots_unreachable: >-
     slots without an owner that this process reaches
+  peer_tunnels: >-
+    nodes that this process only reaches through another node
   foreign_peers: >-
     connected nodes that write to another store
   settings_differing: >-

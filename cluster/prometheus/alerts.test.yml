@@ -190,6 +190,7 @@ tests:
     interval: 15s
     input_series:
       - {series: 'stonepot_slots_unreachable{job="stonepot", instance="node-1"}', values: 1x60}
+      - {series: 'stonepot_peer_tunnels{job="stonepot", instance="node-1"}', values: 1x60}
       - {series: 'stonepot_foreign_peers{job="stonepot", instance="node-1"}', values: 1x60}
       - {series: 'stonepot_settings_differing{job="stonepot", instance="node-1"}', values: 1x60}
       - {series: 'stonepot_slow_node{job="stonepot", instance="node-1"}', values: 1x60}
@@ -198,6 +199,7 @@ tests:
         eval_time: 12m
         exp_samples:
           - {labels: '{alertname="StonepotSlotsUnreachable"}', value: 1}
+          - {labels: '{alertname="StonepotPeerTunnel"}', value: 1}
           - {labels: '{alertname="StonepotForeignPeer"}', value: 1}
           - {labels: '{alertname="StonepotSettingsDiffer"}', value: 1}
           - {labels: '{alertname="StonepotNodeSlow"}', value: 1}

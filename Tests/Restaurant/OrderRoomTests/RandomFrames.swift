@@ -12,7 +12,7 @@ struct RandomFrames {
   var generator: SplitMix64
 
   /// The number of kinds that `frame` makes.
-  static let kinds = 26
+  static let kinds = 27
 
   mutating func frame() -> PeerFrame { frame(of: generator.below(Self.kinds)) }
 
@@ -53,8 +53,15 @@ struct RandomFrames {
     case 23: .heartbeatResponse(heartbeatResponse())
     case 24: .settings([SharedSetting(generator.text(), key: nil, accepting: [text(), text()])])
     case 25: .subscription(TenantID(generator.text()), isWanted: generator.once(in: 2))
+    case 26: .tunnel(number: number(), tunnelMessage())
     default: .output(room: room(), RoomOutput(epoch: Epoch(position().number), items: []))
     }
+  }
+
+  private mutating func tunnelMessage() -> TunnelMessage {
+    let open = TunnelMessage.open(
+      origin: NodeID(generator.text()), target: NodeID(generator.text()), history: generator.optional { $0.text() })
+    return [open, .accept, .data(text()), .close][generator.below(4)]
   }
 
   private mutating func news() -> TenantNews {

@@ -140,6 +140,15 @@ groups:
           action: "Run `stonepot admin members` there. Start missing nodes, and check the network."
           runbook: docs/operate/troubleshooting.md#rooms-are-given-up
 
+      - alert: StonepotPeerTunnel
+        expr: stonepot_peer_tunnels > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} only reaches some nodes through others."
+          action: "Its log names them. Check the firewall, routes and name lookups between it and their peer addresses."
+          runbook: docs/operate/troubleshooting.md#a-gateway-cannot-reach-a-node
+
       - alert: StonepotForeignPeer
         expr: stonepot_foreign_peers > 0
         for: 1m

@@ -56,6 +56,7 @@ package final class ClusterAgent: Sendable {
 
   package let table: RoutingTable
   package let link: ClusterLink
+  let tunnels: PeerTunnels
   let rooms: Rooms?
   let store: (any RoomStore)?
   private let settings: @Sendable () -> [SharedSetting]
@@ -100,6 +101,7 @@ package final class ClusterAgent: Sendable {
     self.logger = logger
     self.deadlines = deadlines
     weight = own.weight
+    tunnels = PeerTunnels(me: own.node, table: table, link: link, server: rooms?.server, logger: logger)
     let swim = Swim(own: own, incarnation: incarnation, seeds: seeds, deadlines: deadlines, seed: seed)
     let governor =
       rooms == nil ? nil : SlotGovernor(me: own.node, name: own.name, deadlines: deadlines, seed: seed &+ 1)
@@ -126,6 +128,7 @@ package final class ClusterAgent: Sendable {
     share(own)
     compareLatency()
     updateWarnings(own)
+    tunnels.tick { node in state.withLock { $0.trust.verifier.isVerified(node) } }
     metrics.unreachableSlots.set(table.unreachableSlots)
   }
 

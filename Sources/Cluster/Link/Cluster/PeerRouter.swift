@@ -21,10 +21,12 @@ package final class PeerRouter: PeerDelegate {
     if connection.direction == .incoming { server?.disconnected(connection) }
     news.subscriptions.disconnected(connection)
     agent.disconnected(connection)
+    agent.tunnels.disconnected(connection, reason)
   }
 
   package func isInUse(_ connection: any PeerLine) -> Bool {
-    switch connection.direction {
+    if agent.tunnels.hasTunnels(on: connection) { return true }
+    return switch connection.direction {
     case .incoming: server?.hasSessions(of: connection) ?? false
     case .outgoing: agent.table.remote(over: connection)?.isInUse ?? false
     }
@@ -51,6 +53,9 @@ package final class PeerRouter: PeerDelegate {
       news.subscriptions.received(told, on: connection)
       news.receive(told)
     case .subscription(let tenant, let isWanted): news.subscriptions.set(tenant, isWanted: isWanted, by: connection)
+    case .tunnel(let number, let message):
+      let hop = TunnelHop(connection: connection, number: number)
+      if let (inner, tunnel) = agent.tunnels.received(message, on: hop) { received(inner, on: tunnel) }
     case .output, .full, .reply, .reading, .notOwner: receivedAnswer(frame, on: connection)
     case .hello, .authenticate, .refused, .ping, .pong, .goodbye: break
     }

@@ -13,6 +13,8 @@ package final class RoutingTable: RoomRouting {
     var doubts: [Slot: (epoch: Epoch, until: MonotonicTime)] = [:]
     /// Members that are considered dead.
     var gone: Set<NodeID> = []
+    /// Live owners that were needed, but not connected.
+    var missedOwners: Set<NodeID> = []
     /// The last change of an owner or a member, or loss of a connection.
     var changedAt = MonotonicTime.zero
   }
@@ -43,7 +45,10 @@ package final class RoutingTable: RoomRouting {
         if doubt.epoch == record.epoch, now < doubt.until { return nil }
         state.doubts[slot] = nil
       }
-      return owner == me ? local : state.remotes[owner]
+      if owner == me { return local }
+      if let remote = state.remotes[owner] { return remote }
+      state.missedOwners.insert(owner)
+      return nil
     }
   }
 
@@ -71,6 +76,27 @@ package final class RoutingTable: RoomRouting {
     state.withLock { state in
       guard let owner = state.records[slot.number]?.owner, !state.gone.contains(owner) else { return nil }
       return state.remotes[owner]?.connection
+    }
+  }
+
+  // MARK: - For tunnels
+
+  /// The connections and tunnels to nodes, in order.
+  var lines: [any PeerLine] { state.withLock { $0.remotes }.sorted { $0.key < $1.key }.map(\.value.connection) }
+
+  func line(to node: NodeID) -> (any PeerLine)? { state.withLock { $0.remotes[node]?.connection } }
+
+  /// The live owners that links have found no connection to since the last call, in order.
+  func takeMissedOwners() -> [NodeID] {
+    state.withLock { exchange(&$0.missedOwners, with: []).subtracting($0.gone) }.sorted()
+  }
+
+  /// - Returns: false if the node is connected already.
+  func addIfAbsent(_ remote: RemoteNode) -> Bool {
+    state.withLock { state in
+      guard state.remotes[remote.connection.peer.node] == nil else { return false }
+      state.remotes[remote.connection.peer.node] = remote
+      return true
     }
   }
 

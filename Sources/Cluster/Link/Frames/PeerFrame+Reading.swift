@@ -39,6 +39,7 @@ extension PeerFrame {
       news.events = Array(try reader.content(maxBytes: TenantNews.maxEventBytes))
       return .news(news)
     case .subscription: return try .subscription(TenantID(reader.name()), isWanted: reader.flag())
+    case .tunnel: return try .tunnel(number: reader.unsigned(), TunnelMessage(from: &reader))
     case .heartbeatRequest: return .heartbeatRequest(at: MonotonicTime(nanoseconds: try reader.signed()))
     case .heartbeatResponse: return .heartbeatResponse(try HeartbeatResponse(from: &reader))
     case .settings:
@@ -90,7 +91,7 @@ extension PeerFrame {
 extension BinaryReader {
   mutating func name() throws(BinaryError) -> String { try text(maxBytes: PeerLimits.maxNameBytes) }
 
-  fileprivate mutating func optionalName() throws(BinaryError) -> String? {
+  mutating func optionalName() throws(BinaryError) -> String? {
     try optional { (reader) throws(BinaryError) in try reader.name() }
   }
 

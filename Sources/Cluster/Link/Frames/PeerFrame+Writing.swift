@@ -18,6 +18,7 @@ enum PeerFrameType: UInt8, CaseIterable {
   case heartbeatResponse = 12
   case settings = 13
   case subscription = 14
+  case tunnel = 15
 
   case open = 16
   case operation = 17
@@ -135,6 +136,10 @@ extension PeerFrame {
       writer.write(type: .subscription)
       writer.write(name: tenant.value, &bounds)
       writer.write(isWanted)
+    case .tunnel(let number, let message):
+      writer.write(type: .tunnel)
+      writer.write(number)
+      message.write(to: &writer, &bounds)
     case .heartbeatRequest(let time):
       writer.write(type: .heartbeatRequest)
       writer.write(signed: time.nanoseconds)
@@ -210,7 +215,7 @@ extension BinaryWriter {
     write(name)
   }
 
-  fileprivate mutating func write(name: String?, _ bounds: inout PeerBounds) {
+  mutating func write(name: String?, _ bounds: inout PeerBounds) {
     write(name != nil)
     if let name { write(name: name, &bounds) }
   }

@@ -35,6 +35,8 @@ package enum PeerFrame: Sendable, Equatable {
   case heartbeatResponse(HeartbeatResponse)
   /// The sender's settings that must agree with the receiver's.
   case settings([SharedSetting])
+  /// Part of a connection that leads through a third process. The dialer chooses the number.
+  case tunnel(number: UInt64, TunnelMessage)
 
   /// From a session at the dialer to a room at the acceptor. Sessions are numbered per connection.
   ///

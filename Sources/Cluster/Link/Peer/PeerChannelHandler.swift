@@ -138,7 +138,7 @@ final class PeerChannelHandler: ChannelInboundHandler {
     case .output, .full, .reply, .reading, .notOwner:
       guard dial != nil else { return connection.cut(.violation("an answer from who has dialed")) }
       network.delegate.received(frame, on: connection)
-    case .gossip, .move, .drain, .news, .subscription, .heartbeatRequest, .heartbeatResponse, .settings:
+    case .gossip, .move, .drain, .news, .subscription, .heartbeatRequest, .heartbeatResponse, .settings, .tunnel:
       network.delegate.received(frame, on: connection)
     }
   }

@@ -24,6 +24,8 @@ package final class RoomServer: Sendable {
     struct State {
       var sessions: [SessionNumber: (number: SessionNumber, room: RoomID)] = [:]
       var subscribers: [RoomID: RemoteSubscriber] = [:]
+      /// A tunnel can be cut from another thread while a session opens.
+      var isDisconnected = false
     }
 
     let connection: any PeerLine
@@ -44,13 +46,18 @@ package final class RoomServer: Sendable {
   // MARK: - From connections
 
   package func connected(_ connection: any PeerLine) {
-    visitors.withLock { $0[ObjectIdentifier(connection)] = Visitor(connection) }
+    let older = visitors.withLock { visitors in
+      defer { visitors[ObjectIdentifier(connection)] = Visitor(connection) }
+      return visitors.values.map(\.connection).filter { $0.peer.node == connection.peer.node }
+    }
+    // A late copy of an operation could be applied after its retry was refused. The network replaces direct connections.
+    for line in older where line is TunnelLine || connection is TunnelLine { line.cut(.replaced) }
   }
 
   package func disconnected(_ connection: any PeerLine) {
     guard let visitor = visitors.withLock({ $0.removeValue(forKey: ObjectIdentifier(connection)) }) else { return }
     let (sessions, subscribers) = visitor.state.withLock { state in
-      defer { state = Visitor.State() }
+      defer { state = Visitor.State(isDisconnected: true) }
       return (state.sessions, state.subscribers)
     }
     for (_, session) in sessions {
@@ -112,7 +119,9 @@ package final class RoomServer: Sendable {
     guard let subscriber else { return visitor.connection.cut(.violation("a session's number is used twice")) }
     _ = registry.send(request.renumbered(number), to: room, from: subscriber)
     // The room has ended meanwhile, and its successor must not keep a session without a listener.
-    if subscriber.hasEnded { _ = registry.send(.close(number), to: room, from: subscriber) }
+    if subscriber.hasEnded || visitor.state.withLock({ $0.isDisconnected }) {
+      _ = registry.send(.close(number), to: room, from: subscriber)
+    }
   }
 
   package func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID, number: UInt64, on connection: any PeerLine) {

@@ -61,7 +61,9 @@ struct ClusterMember: Sendable {
       },
       clock: clock, alarm: LoopClock(lane.loop), logger: logger)
     executor = LoopExecutor(lane.loop)
-    features = NewsExchange.features(takesClients: settings.gateway.takesClients) + [PeerHello.storeVerification]
+    features =
+      NewsExchange.features(takesClients: settings.gateway.takesClients)
+      + [PeerHello.storeVerification, PeerHello.tunnels]
     let news = records?.news ?? NewsExchange()
     let identity = PeerHello(
       cluster: settings.cluster, node: me, name: peers.name, kind: rooms == nil ? .gateway : .node,
