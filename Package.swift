@@ -98,8 +98,10 @@ let cluster: [Target] = [
   .target(
     name: "Link",
     dependencies: [
-      "RoomCore", "Membership", "Store", "Rooms", logging, metrics, coreMetrics,
+      "RoomCore", "Membership", "Outgoing", "Store", "Rooms", logging, metrics, coreMetrics,
       crypto,
+      .product(name: "SwiftASN1", package: "swift-asn1"),
+      .product(name: "X509", package: "swift-certificates"),
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),
       .product(name: "NIOSSL", package: "swift-nio-ssl"),
@@ -309,7 +311,7 @@ let clusterTests: [Target] = [
   .testTarget(
     name: "GatewayTests",
     dependencies: [
-      "Gateway", "Load", "TestSupport", coreMetrics,
+      "Gateway", "Link", "Load", "TestSupport", coreMetrics,
       .product(name: "NIOEmbedded", package: "swift-nio"),
     ] + nio,
     swiftSettings: settings),
@@ -460,6 +462,8 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-nio-extras.git", from: "1.35.2"),
     .package(url: "https://github.com/apple/swift-nio-ssl.git", from: "2.37.6"),
     .package(url: "https://github.com/apple/swift-crypto.git", from: "4.5.2"),
+    .package(url: "https://github.com/apple/swift-asn1.git", from: "1.1.0"),
+    .package(url: "https://github.com/apple/swift-certificates.git", from: "1.21.1"),
     .package(url: "https://github.com/apple/swift-nio-http2.git", from: "1.46.0"),
     .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-metrics.git", from: "2.13.0"),

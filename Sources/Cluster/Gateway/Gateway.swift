@@ -67,7 +67,10 @@ package struct Gateway: Sendable {
       .childChannelInitializer { channel.setup($0) }
     let listener: any Channel
     do {
-      listener = try await bootstrap.bind(host: settings.host, port: settings.port).get()
+      let local = await onOwnThread { [settings] in
+        Result { try SocketAddress.makeAddressResolvingHost(settings.host, port: settings.port) }
+      }
+      listener = try await bootstrap.bind(to: local.get()).get()
     } catch {
       throw CannotListen(description: "cannot listen on \(settings.host):\(settings.port): \(error)")
     }
@@ -145,6 +148,7 @@ package struct Gateway: Sendable {
     let expiry = certificate.value.expirySeconds
     hub.metrics.certificateExpires(at: expiry)
     logger.notice("TLS certificate in use until \(Date(timeIntervalSince1970: expiry).formatted(.iso8601))")
+    if let defect = certificate.defect { logger.warning("clients may not be able to connect: \(defect)") }
   }
 
   private func scheduleLooks() -> [RepeatedTask] {

@@ -1,5 +1,6 @@
 import HTTPTypes
 import Hummingbird
+import Link
 import NIOCore
 import NIOPosix
 import Testing

@@ -12,12 +12,19 @@ package struct CertificateAuthority: Sendable {
 
   package func path(_ file: String) -> String { directory.file(file) }
 
-  /// - Parameter hosts: subject alternative names, such as `DNS:hooks.test`.
+  /// - Parameters:
+  ///   - hosts: subject alternative names, such as `DNS:hooks.test`.
+  ///   - days: negative for an expired certificate. The authority lasts for two.
   @discardableResult
-  package func issue(_ name: String, for hosts: String? = nil) async throws -> (certificate: String, key: String) {
+  package func issue(
+    _ name: String, for hosts: String? = nil, days: Int = 2, by issuer: String = "ca", extensions: [String] = []
+  ) async throws -> (certificate: String, key: String) {
     let (request, certificate, key) = (path("\(name).csr"), path("\(name).pem"), path("\(name).key"))
-    try await Self.request(name, hosts, ["-keyout", key, "-out", request])
-    let signing = ["-CA", file, "-CAkey", path("ca.key"), "-CAcreateserial", "-days", "2", "-copy_extensions", "copy"]
+    try await Self.request(name, hosts, ["-keyout", key, "-out", request] + extensions.flatMap { ["-addext", $0] })
+    let signing = [
+      "-CA", path("\(issuer).pem"), "-CAkey", path("\(issuer).key"), "-CAcreateserial", "-days", "\(days)",
+      "-copy_extensions", "copy",
+    ]
     try await ChildProcess.check("/usr/bin/openssl", ["x509", "-req", "-in", request, "-out", certificate] + signing)
     return (certificate, key)
   }

@@ -1,6 +1,7 @@
 import HTTPTypes
 import Hummingbird
 import HummingbirdCore
+import Link
 import Logging
 import NIOCore
 import NIOHTTPTypes

@@ -1,3 +1,4 @@
+import Foundation
 package import Link
 import NIOCore
 import NIOSSL
@@ -9,8 +10,10 @@ package struct ServerTLS: Sendable {
   let context: NIOSSLContext
   /// Offers only HTTP/1.1.
   let contextForHTTP1: NIOSSLContext
-  /// When the certificate expires, in seconds since 1970.
-  let expirySeconds: Double
+  let chain: [NIOSSLCertificate]
+
+  /// The earliest expiry in the chain, in seconds since 1970.
+  var expirySeconds: Double { Double(chain.map(\.notValidAfter).reduce(.max, min)) }
 }
 
 extension ServerCertificate {
@@ -20,7 +23,7 @@ extension ServerCertificate {
   package convenience init(certificatePath: String, keyPath: String) throws(UnusableFiles) {
     try self.init([certificatePath, keyPath]) { contents throws(UnusableFiles) in
       let chain = try parsed(certificatePath, "PEM certificate") { try NIOSSLCertificate.fromPEMBytes(contents[0]) }
-      guard let own = chain.first else { throw UnusableFiles("\(certificatePath) contains no PEM certificate") }
+      guard !chain.isEmpty else { throw UnusableFiles("\(certificatePath) contains no PEM certificate") }
       let key = try parsed(keyPath, "unencrypted PEM key") {
         try NIOSSLPrivateKey(bytes: contents[1], format: .pem)
       }
@@ -36,10 +39,18 @@ extension ServerCertificate {
       do {
         return ServerTLS(
           context: try context(ApplicationProtocol.http2, ApplicationProtocol.http1),
-          contextForHTTP1: try context(ApplicationProtocol.http1), expirySeconds: Double(own.notValidAfter))
+          contextForHTTP1: try context(ApplicationProtocol.http1), chain: chain)
       } catch {
         throw UnusableFiles("the key \(keyPath) does not match the certificate \(certificatePath): \(error)")
       }
+    } test: { tls in
+      // Beyond the issuer, clients may know another path.
+      let (needed, now) = (tls.chain.prefix(2), time(nil))
+      if needed.contains(where: { $0.notValidAfter < now }) {
+        return UnusableFiles("a certificate in \(certificatePath) has expired")
+      }
+      return needed.contains { $0.notValidBefore > now }
+        ? UnusableFiles("a certificate in \(certificatePath) is not valid yet") : nil
     }
   }
 }

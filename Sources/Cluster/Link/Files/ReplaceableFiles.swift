@@ -22,36 +22,50 @@ package enum FileReloading: Equatable, Sendable {
 package final class ReplaceableFiles<Value: Sendable>: Sendable {
   private let paths: [String]
   private let parse: @Sendable ([[UInt8]]) throws(UnusableFiles) -> Value
-  private let current: Mutex<Value>
+  private let test: @Sendable (Value) -> UnusableFiles?
+  private let current: Mutex<(value: Value, defect: UnusableFiles?)>
   /// Locked while files are read and parsed, so that two reloads cannot overtake each other.
-  private let seen: Mutex<Result<[[UInt8]], UnusableFiles>>
+  private let seen: Mutex<(contents: Result<[[UInt8]], UnusableFiles>, hasFailedTest: Bool)>
 
-  /// - Parameter parse: gets the contents of all files.
+  /// - Parameters:
+  ///   - parse: gets the contents of all files.
+  ///   - test: says why a value does not work now. Such a value does not replace one that works. It is tested again at
+  ///     each reload, because a certificate may become valid.
   package init(
-    _ paths: [String], parse: @escaping @Sendable ([[UInt8]]) throws(UnusableFiles) -> Value
+    _ paths: [String], parse: @escaping @Sendable ([[UInt8]]) throws(UnusableFiles) -> Value,
+    test: @escaping @Sendable (Value) -> UnusableFiles? = { _ in nil }
   ) throws(UnusableFiles) {
-    self.paths = paths
-    self.parse = parse
+    (self.paths, self.parse, self.test) = (paths, parse, test)
     let contents = try Self.read(paths)
-    current = Mutex(try parse(contents))
-    seen = Mutex(.success(contents))
+    let value = try parse(contents)
+    current = Mutex((value, test(value)))
+    seen = Mutex((.success(contents), false))
   }
 
   /// The last valid content.
-  package var value: Value { current.withLock { $0 } }
+  package var value: Value { current.withLock { $0.value } }
+
+  /// Why `value` failed its test. It is in use because there was no better one.
+  package var defect: UnusableFiles? { current.withLock { $0.defect } }
 
   /// Reads the files, and uses their content if it has changed and is valid.
   package func reload() -> FileReloading {
     seen.withLock { seen in
       let contents = Result { () throws(UnusableFiles) in try Self.read(paths) }
-      guard contents != seen else { return .unchanged }
-      seen = contents
+      let isChanged = contents != seen.contents
+      guard isChanged || seen.hasFailedTest else { return .unchanged }
+      seen = (contents, false)
       do throws(UnusableFiles) {
         let new = try parse(try contents.get())
-        current.withLock { $0 = new }
+        let defect = test(new)
+        if let defect, test(value) == nil {
+          seen.hasFailedTest = true
+          throw defect
+        }
+        current.withLock { $0 = (new, defect) }
         return .replaced
       } catch {
-        return .refused(error)
+        return isChanged ? .refused(error) : .unchanged
       }
     }
   }

@@ -76,7 +76,7 @@ final class PeerChannelHandler: ChannelInboundHandler {
 
   func errorCaught(context: ChannelHandlerContext, error: any Error) {
     connection?.end(.failed("\(error)"))
-    fail(.broken("\(error)"))
+    fail(PeerCredentials.TLS.refusal(in: error).map { .tls($0) } ?? .broken("\(error)"))
   }
 
   private func finish() {

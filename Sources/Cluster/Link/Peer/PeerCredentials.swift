@@ -15,7 +15,9 @@ package final class PeerCredentials: Sendable {
   package struct TLS: Sendable {
     let server: NIOSSLContext
     let client: NIOSSLContext
-    /// When the process's own certificate expires, in seconds since 1970.
+    /// Nil if the TLS library verifies peers.
+    let verifier: SameSubjectVerifier?
+    /// The earliest expiry from the process's own certificate to its authority, in seconds since 1970.
     let expirySeconds: Double
   }
 
@@ -68,6 +70,8 @@ package final class PeerCredentials: Sendable {
     return outcome
   }
 
+  var certificateDefect: UnusableFiles? { certificate?.defect }
+
   var now: Current { current.withLock { $0 } }
 
   package var sharedSetting: SharedSetting {
@@ -95,7 +99,8 @@ extension PeerCertificate {
         }
         let chain = certificates.map { NIOSSLCertificateSource.certificate($0) }
         let key = NIOSSLPrivateKeySource.privateKey(try NIOSSLPrivateKey(bytes: contents[1], format: .pem))
-        let authorities = NIOSSLTrustRoots.certificates(try NIOSSLCertificate.fromPEMBytes(contents[2]))
+        let roots = try NIOSSLCertificate.fromPEMBytes(contents[2])
+        let authorities = NIOSSLTrustRoots.certificates(roots)
         var server = TLSConfiguration.makeServerConfigurationWithMTLS(
           certificateChain: chain, privateKey: key, trustRoots: authorities)
         server.minimumTLSVersion = .tlsv13
@@ -108,12 +113,17 @@ extension PeerCertificate {
         client.certificateVerification = .noHostnameVerification
         return PeerCredentials.TLS(
           server: try NIOSSLContext(configuration: server), client: try NIOSSLContext(configuration: client),
-          expirySeconds: Double(own.notValidAfter))
+          verifier: SameSubjectVerifier(authorities: roots, own: own),
+          expirySeconds: Double(own.chainExpiry(issuers: certificates + roots)))
       } catch let error as UnusableFiles {
         throw error
       } catch {
         throw UnusableFiles(
           "\(certificatePath), \(keyPath) and \(authorityPath) cannot be used for peers: \(error)")
+      }
+    } test: { tls in
+      tls.handshakeFailure(with: tls).map { reason in
+        UnusableFiles("\(certificatePath) fails a test handshake with \(authorityPath): \(reason)")
       }
     }
   }

@@ -26,6 +26,8 @@ package enum PeerDialFailure: Error, Sendable, Equatable {
   case refused
   case unreachable(String)
   case handshake(PeerHandshakeFailure)
+  /// One side has refused the other's certificate, or uses no TLS.
+  case tls(String)
   /// The handshake timed out.
   case tooSlow
   /// The connection ended during the handshake.

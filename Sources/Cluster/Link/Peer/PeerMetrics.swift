@@ -14,6 +14,7 @@ struct PeerMetrics: Sendable {
   let overloads = Counter(label: "stonepot_peer_overloads_total")
   let silences = Counter(label: "stonepot_peer_silences_total")
   let failedDials = Counter(label: "stonepot_peer_dials_failed_total")
+  let queuedDials = Meter(label: "stonepot_peer_dials_queued")
   let reloads = Counter(label: "stonepot_peer_tls_reloads_total")
   let failedReloads = Counter(label: "stonepot_peer_tls_reloads_failed_total")
 

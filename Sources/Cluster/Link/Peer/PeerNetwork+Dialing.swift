@@ -4,6 +4,7 @@ import Logging
 package import Membership
 import NIOCore
 import NIOPosix
+import Outgoing
 package import RoomCore
 import Synchronization
 
@@ -12,7 +13,10 @@ extension PeerNetwork {
   struct Dial {
     enum Status {
       case waiting(Scheduled<Void>)
-      case dialing
+      case resolving
+      /// Waits because of `PeerSettings.maxDialing`.
+      case queued([SocketAddress])
+      case dialing(since: NIODeadline)
       case connected(PeerConnection)
       /// The process at this address is connected through another one.
       case duplicate(of: NodeID)
@@ -20,7 +24,7 @@ extension PeerNetwork {
 
     let number: UInt64
     var failures = 0
-    var status = Status.dialing
+    var status = Status.resolving
 
     func cancel() {
       if case .waiting(let attempt) = status { attempt.cancel() }
@@ -45,7 +49,10 @@ extension PeerNetwork {
 
   /// Closes the connection to an address with a goodbye, and does not reconnect.
   package func disconnect(from address: PeerAddress, reason: String) {
-    let dial = state.withLock { $0.dials.removeValue(forKey: address) }
+    let (dial, handshakes) = state.withLock { state in
+      (state.dials.removeValue(forKey: address), state.unfinished.values.filter { $0.address == address })
+    }
+    for handshake in handshakes { handshake.channel.close(promise: nil) }
     guard let dial else { return }
     dial.cancel()
     if case .connected(let connection) = dial.status { connection.close(reason: reason) }
@@ -57,7 +64,7 @@ extension PeerNetwork {
       switch state.dials[address]?.status {
       case .connected(let connection): connection
       case .duplicate(let node): state.outgoing(to: node)
-      case .waiting, .dialing, nil: nil
+      case .waiting, .resolving, .queued, .dialing, nil: nil
       }
     }
   }
@@ -70,21 +77,82 @@ extension PeerNetwork {
   func dial(_ dial: DialNumber) {
     let isWanted = state.withLock { state in
       guard state.dials[dial.address]?.number == dial.number else { return false }
-      state.dials[dial.address]?.status = .dialing
+      state.dials[dial.address]?.status = .resolving
       return true
     }
     guard isWanted else { return }
     let address = dial.address
-    let loop = group.next()
     guard credentials.protect || address.isLoopback else {
-      return loop.execute { self.dialFailed(.unreachable("nothing protects a connection to \(address)"), dial) }
+      return resolved(dial, to: .failure(.unreachable("nothing protects a connection to \(address)")))
     }
-    ClientBootstrap(group: loop)
-      .connectTimeout(settings.connectTimeout)
-      .channelOption(.tcpOption(.tcp_nodelay), value: 1)
-      .channelInitializer { self.configure($0, dial: dial) }
-      .connect(host: address.host, port: address.port)
-      .whenFailure { self.dialFailed(Self.failure(of: $0), dial) }
+    guard let literal = try? SocketAddress(ipAddress: address.host, port: address.port) else { return resolve(dial) }
+    resolved(dial, to: .success([literal]))
+  }
+
+  /// The process at this address has dialed this one. So it runs, and a backoff or a lookup from before is outdated.
+  func dialAtOnce(_ address: PeerAddress) {
+    let renewed = state.withLock { state -> DialNumber? in
+      switch state.dials[address]?.status {
+      case .waiting(let attempt): attempt.cancel()
+      case .resolving: break
+      case .queued, .dialing, .connected, .duplicate, nil: return nil
+      }
+      state.lastDial += 1
+      state.dials[address] = Dial(number: state.lastDial)
+      return DialNumber(address: address, number: state.lastDial)
+    }
+    if let renewed { dial(renewed) }
+  }
+
+  /// Each lookup has its own thread, because one that hangs cannot be cancelled. Only the system's timeouts apply, so a
+  /// slow DNS server still works.
+  private func resolve(_ dial: DialNumber) {
+    let address = dial.address
+    let mayStart = state.withLock { state in
+      guard state.lookups[address, default: 0] < settings.maxLookupsPerAddress else { return false }
+      state.lookups[address, default: 0] += 1
+      return true
+    }
+    guard mayStart else { return resolved(dial, to: .failure(.unreachable("its DNS lookups have not finished"))) }
+    Thread.detachNewThread { [self] in
+      let result = Result { try lookUp(address.host, address.port) }
+      state.withLock { $0.lookups[address] = $0.lookups[address].flatMap { $0 > 1 ? $0 - 1 : nil } }
+      resolved(dial, to: result.mapError { .unreachable("\($0)") })
+    }
+  }
+
+  private func resolved(_ dial: DialNumber, to result: Result<[SocketAddress], PeerDialFailure>) {
+    // Under the lock, because the loops may end once the network is closed.
+    state.withLock { state in
+      guard let entry = state.dials[dial.address], entry.number == dial.number, case .resolving = entry.status else {
+        return
+      }
+      switch result {
+      case .success(let addresses):
+        state.dials[dial.address]?.status = .queued(addresses)
+        group.any().execute { self.startQueuedDials() }
+      case .failure(let failure): group.any().execute { self.dialFailed(failure, dial) }
+      }
+    }
+  }
+
+  func startQueuedDials() {
+    let started = state.withLock { state in
+      let (started, left) = state.takeQueuedDials(settings, now: .now())
+      metrics.queuedDials.set(left)
+      return started
+    }
+    for (dial, addresses) in started {
+      let loop = group.next()
+      loop.scheduleTask(in: settings.dialingWindow) { self.startQueuedDials() }
+      ClientBootstrap(group: loop)
+        .resolver(ResolvedAddresses(addresses, on: loop))
+        .connectTimeout(settings.connectTimeout)
+        .channelOption(.tcpOption(.tcp_nodelay), value: 1)
+        .channelInitializer { self.configure($0, dial: dial) }
+        .connect(host: dial.address.host, port: dial.address.port)
+        .whenFailure { self.dialFailed(Self.failure(of: $0), dial) }
+    }
   }
 
   /// Whether to keep this connection now that the peer has named itself. One connection per process is enough, even if
@@ -99,20 +167,23 @@ extension PeerNetwork {
   }
 
   func dialFailed(_ failure: PeerDialFailure, _ dial: DialNumber) {
+    defer { startQueuedDials() }
+    let failures = state.withLock { $0.dials[dial.address]?.failures ?? 0 } + 1
+    var (level, reason, isHopeless) = (Logger.Level.debug, "\(failure)", false)
     switch failure {
-    case .duplicate, .stopped: break
-    case .refused, .unreachable, .handshake, .tooSlow, .broken:
-      metrics.failedDials.increment()
-      var isHandshake = false
-      if case .handshake(let reason) = failure {
-        isHandshake = true
-        logger.warning("no connection to \(dial.address): \(reason)")
-      } else {
-        logger.debug("no connection to \(dial.address): \(failure)")
-      }
-      guard retry(dial, isHopeless: isHandshake) else { return }
-      delegate.dialFailed(to: dial.address, failure)
+    case .duplicate, .stopped: return
+    case .handshake(let refusal): (level, reason, isHopeless) = (.warning, "\(refusal)", true)
+    case .tls(let refusal): (level, reason, isHopeless) = (.warning, refusal, true)
+    // A few are normal while a peer stops or is busy.
+    case .tooSlow: if failures > 5 { (level, reason) = (.warning, "handshakes time out") }
+    case .broken(let cause): if failures > 5 { (level, reason) = (.warning, "handshakes fail: \(cause)") }
+    case .unreachable(let cause): if failures == 2 { (level, reason) = (.notice, cause) }
+    case .refused: break
     }
+    guard retry(dial, isHopeless: isHopeless) else { return }
+    metrics.failedDials.increment()
+    logger.log(level: level, "no connection to \(dial.address): \(reason)")
+    delegate.dialFailed(to: dial.address, failure)
   }
 
   /// Dials again after a delay, if the address is still needed.
@@ -124,8 +195,10 @@ extension PeerNetwork {
     state.withLock { state in
       guard var entry = state.dials[dial.address], entry.number == dial.number, !state.isClosed else { return false }
       switch entry.status {
-      case .waiting, .duplicate: return false
-      case .dialing, .connected: break
+      case .waiting, .queued, .duplicate: return false
+      // Of two connections to a name's addresses, the second has failed.
+      case .connected(let connection) where connection.isOpen: return false
+      case .resolving, .dialing, .connected: break
       }
       entry.failures += 1
       let chance = Double.random(in: 0..<1, using: &state.random)
@@ -149,6 +222,23 @@ extension PeerNetwork {
 }
 
 extension PeerNetwork.State {
+  /// Marks as many as may start now. Addresses that have failed least come first, so dead ones do not delay the others.
+  fileprivate mutating func takeQueuedDials(
+    _ settings: PeerSettings, now: NIODeadline
+  ) -> (started: [(PeerNetwork.DialNumber, [SocketAddress])], left: Int) {
+    var free = settings.maxDialing
+    var queued: [(dial: PeerNetwork.DialNumber, addresses: [SocketAddress], failures: Int)] = []
+    for (address, dial) in dials {
+      if case .dialing(let since) = dial.status, now < since + settings.dialingWindow { free -= 1 }
+      if case .queued(let addresses) = dial.status {
+        queued.append((.init(address: address, number: dial.number), addresses, dial.failures))
+      }
+    }
+    let started = queued.sorted { $0.failures < $1.failures }.prefix(max(0, free))
+    for next in started { dials[next.dial.address]?.status = .dialing(since: now) }
+    return (started.map { ($0.dial, $0.addresses) }, queued.count - started.count)
+  }
+
   func outgoing(to node: NodeID) -> PeerConnection? {
     for dial in dials.values {
       if case .connected(let connection) = dial.status, connection.peer.node == node, connection.isOpen {
@@ -163,7 +253,7 @@ extension PeerNetwork.State {
     guard var entry = dials[dial.address], entry.number == dial.number else { return false }
     switch entry.status {
     case .connected, .duplicate: return false
-    case .dialing: break
+    case .resolving, .queued, .dialing: break
     case .waiting(let attempt): attempt.cancel()
     }
     entry.status = .connected(connection)

@@ -1,9 +1,11 @@
 import CoreMetrics
+import Foundation
 package import Logging
 package import Membership
 package import NIOCore
 import NIOPosix
 import NIOSSL
+package import Outgoing
 import RoomCore
 import Synchronization
 
@@ -12,7 +14,7 @@ import Synchronization
 ///
 /// The delegate is retained until the network is closed.
 package final class PeerNetwork: Sendable {
-  /// Identifies one call of `connect`, until `disconnect`.
+  /// Identifies one call of `connect`, until `disconnect` or `dialAtOnce`.
   struct DialNumber: Hashable, Sendable {
     let address: PeerAddress
     let number: UInt64
@@ -23,6 +25,7 @@ package final class PeerNetwork: Sendable {
   let delegate: any PeerDelegate
   let group: any EventLoopGroup
   let credentials: PeerCredentials
+  let lookUp: OutgoingClient.LookUp
   let logger: Logger
   let state: Mutex<State>
 
@@ -34,13 +37,15 @@ package final class PeerNetwork: Sendable {
     var isClosed = false
     /// Accepted connections during their handshake.
     var pending = 0
-    /// All channels that have not finished their handshake.
-    var unfinished: [ObjectIdentifier: any Channel] = [:]
+    /// All channels that have not finished their handshake, with the address if this side has dialed.
+    var unfinished: [ObjectIdentifier: (channel: any Channel, address: PeerAddress?)] = [:]
     var connections: [ObjectIdentifier: PeerConnection] = [:]
     /// The latest connection that each process has dialed.
     var incoming: [NodeID: PeerConnection] = [:]
     var dials: [PeerAddress: Dial] = [:]
     var lastDial: UInt64 = 0
+    /// The number of DNS lookups that are under way.
+    var lookups: [PeerAddress: Int] = [:]
 
     mutating func nonce() -> [UInt8] {
       (0..<PeerLimits.nonceBytes).map { _ in UInt8.random(in: 0...255, using: &random) }
@@ -51,15 +56,16 @@ package final class PeerNetwork: Sendable {
   package init(
     _ identity: PeerHello, credentials: PeerCredentials, settings: PeerSettings = PeerSettings(),
     group: any EventLoopGroup, random: any RandomNumberGenerator & Sendable, delegate: any PeerDelegate,
-    logger: Logger
+    logger: Logger, lookUp: @escaping OutgoingClient.LookUp = { try HostLookup.addresses(of: $0, port: $1) }
   ) {
+    self.lookUp = lookUp
     self.settings = settings
     self.credentials = credentials
     self.group = group
     self.delegate = delegate
     self.logger = logger
     state = Mutex(State(identity: identity, random: Chance(generator: random)))
-    noteExpiry()
+    noteCertificate()
   }
 
   /// Uses the files of certificate and secrets for new connections if they have changed and are valid. Open connections
@@ -70,20 +76,29 @@ package final class PeerNetwork: Sendable {
     case .replaced: logger.notice("new secrets are in use for peers")
     case .refused(let reason): logger.warning("the secrets for peers were not replaced: \(reason)")
     }
+    let previous = credentials.now.tls
     switch credentials.reloadCertificate() {
     case .unchanged: break
     case .replaced:
       metrics.reloads.increment()
       logger.notice("a new certificate is in use for peers")
-      noteExpiry()
+      noteCertificate()
+      if let previous, let reason = credentials.now.tls?.handshakeFailure(with: previous) {
+        logger.warning("peers that still have the previous certificate files cannot connect: \(reason)")
+      }
     case .refused(let reason):
       metrics.failedReloads.increment()
       logger.warning("the certificate for peers was not replaced: \(reason)")
     }
   }
 
-  private func noteExpiry() {
-    if let tls = credentials.now.tls { metrics.certificateExpires(at: tls.expirySeconds) }
+  private func noteCertificate() {
+    guard let tls = credentials.now.tls else { return }
+    metrics.certificateExpires(at: tls.expirySeconds)
+    logger.info(
+      "the certificate chain for peers expires at \(Date(timeIntervalSince1970: tls.expirySeconds).formatted(.iso8601))"
+    )
+    if let defect = credentials.certificateDefect { logger.warning("peers may not be able to connect: \(defect)") }
   }
 
   /// How this process introduces itself. Its address is known when it listens.
@@ -101,12 +116,15 @@ package final class PeerNetwork: Sendable {
   @discardableResult
   package func listen(on address: PeerAddress) async throws -> PeerAddress {
     guard credentials.protect || address.isLoopback else { throw PeerNetworkError.unprotected(address) }
+    let local = await onOwnThread {
+      Result { try SocketAddress.makeAddressResolvingHost(address.host, port: address.port) }
+    }
     let listener = try await ServerBootstrap(group: group)
       .serverChannelOption(.backlog, value: 256)
       .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
       .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
       .childChannelInitializer { self.accept($0) }
-      .bind(host: address.host, port: address.port).get()
+      .bind(to: local.get()).get()
     let bound = PeerAddress(host: address.host, port: listener.localAddress?.port ?? address.port)
     let isClosed = state.withLock { state in
       if state.isClosed || state.listener != nil { return true }
@@ -137,7 +155,7 @@ package final class PeerNetwork: Sendable {
       state.isClosed = true
       for dial in state.dials.values { dial.cancel() }
       state.dials = [:]
-      return (state.listener, Array(state.unfinished.values), Array(state.connections.values))
+      return (state.listener, state.unfinished.values.map(\.channel), Array(state.connections.values))
     }
     var ends = connections.map(\.closeFuture) + unfinished.map(\.closeFuture)
     if let listener {
@@ -178,28 +196,22 @@ package final class PeerNetwork: Sendable {
         return hello
       }
       let pipeline = channel.pipeline.syncOperations
-      if let tls = credentials.tls {
-        if dial == nil {
-          try pipeline.addHandler(NIOSSLServerHandler(context: tls.server))
-        } else {
-          try pipeline.addHandler(NIOSSLClientHandler(context: tls.client, serverHostname: nil))
-        }
-      }
+      if let tls = credentials.tls { try pipeline.addHandler(tls.makeHandler(isDialer: dial != nil)) }
       let handshake = PeerHandshake(dial == nil ? .acceptor : .dialer, own: hello, secrets: credentials.secrets)
       try pipeline.addHandler(PeerChannelHandler(self, handshake, dial: dial))
-      track(channel)
+      track(channel, dial: dial)
     }
   }
 
-  private func track(_ channel: any Channel) {
+  private func track(_ channel: any Channel, dial: DialNumber?) {
     let key = ObjectIdentifier(channel)
     let isClosed = state.withLock { state in
-      state.unfinished[key] = channel
-      return state.isClosed
+      state.unfinished[key] = (channel, dial?.address)
+      return state.isClosed || dial.map { state.dials[$0.address]?.number != $0.number } == true
     }
     channel.closeFuture.whenComplete { _ in
       self.state.withLock { state in
-        if state.unfinished[key] === channel { state.unfinished[key] = nil }
+        if state.unfinished[key]?.channel === channel { state.unfinished[key] = nil }
       }
     }
     if isClosed { channel.close(promise: nil) }
@@ -235,6 +247,11 @@ package final class PeerNetwork: Sendable {
     replaced?.cut(.replaced)
     metrics.connections.set(count)
     logger.info("connected to \(connection.peer.name)", metadata: ["peer": "\(connection.peer.node)"])
+    if dial != nil {
+      startQueuedDials()
+    } else if let address = PeerAddress(connection.peer.address) {
+      dialAtOnce(address)
+    }
     return true
   }
 
@@ -257,6 +274,7 @@ package final class PeerNetwork: Sendable {
   func handshakeFailed(_ failure: PeerDialFailure, dial: DialNumber?) {
     if let dial { return dialFailed(failure, dial) }
     state.withLock { $0.pending -= 1 }
+    if case .tls(let reason) = failure { return logger.warning("a peer's connection has failed: \(reason)") }
     logger.notice("a peer's connection has failed: \(failure)")
   }
 }

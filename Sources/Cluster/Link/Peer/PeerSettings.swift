@@ -10,6 +10,13 @@ package struct PeerSettings: Sendable {
   /// Accepted connections that have not authenticated yet; more are closed at once. More: a whole cluster may start at
   /// the same moment. Fewer: strangers take less memory, 16 KiB each.
   package var maxPending = 64
+  /// Connections that are dialed at once; the others wait. More: a starting process reaches all peers sooner. Fewer:
+  /// handshakes do not time out behind each other when processors are short.
+  package var maxDialing = 8
+  /// How long an attempt counts for `maxDialing`. Longer: peers that hang delay the others. Shorter: less of a limit.
+  package var dialingWindow = TimeAmount.milliseconds(250)
+  /// DNS lookups of one address that may be under way, each on a thread.
+  package var maxLookupsPerAddress = 4
   /// How long a peer may be silent before it gets a ping, and the interval between pings. Shorter: more packets on idle
   /// connections. Longer: `deadAfter` is less precise.
   package var pingInterval = TimeAmount.milliseconds(250)

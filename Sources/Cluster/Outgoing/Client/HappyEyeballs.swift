@@ -3,7 +3,7 @@ import NIOPosix
 
 /// Connects to the first of some addresses that answers. NIO alternates IPv6 and IPv4 and starts the next attempt after
 /// 250 ms (RFC 8305), so a family whose packets are dropped costs no more than that.
-struct HappyEyeballs: Resolver, Sendable {
+struct HappyEyeballs: Sendable {
   let addresses: [SocketAddress]
   let loop: any EventLoop
 
@@ -13,7 +13,8 @@ struct HappyEyeballs: Resolver, Sendable {
   /// - Parameter prepare: adds the handlers, to the winning connection only.
   func connect(prepare: @escaping @Sendable (any Channel) throws -> Void) -> EventLoopFuture<Void> {
     let prepared = loop.makePromise(of: Void.self)
-    ClientBootstrap(group: loop).resolver(self).connectTimeout(Self.connectTimeout)
+    ClientBootstrap(group: loop).connectTimeout(Self.connectTimeout)
+      .resolver(ResolvedAddresses(addresses, maxPerFamily: Self.maxAddressesPerFamily, on: loop))
       .channelInitializer { channel in
         channel.eventLoop.makeCompletedFuture {
           try channel.pipeline.syncOperations.addHandler(PrepareWhenActive(prepare, prepared))
@@ -22,14 +23,6 @@ struct HappyEyeballs: Resolver, Sendable {
       .connect(host: "", port: 0)
       .whenFailure { prepared.fail(($0 as? NIOConnectionError)?.connectionErrors.last?.error ?? $0) }
     return prepared.futureResult
-  }
-
-  func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { addresses(of: .inet) }
-  func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { addresses(of: .inet6) }
-  func cancelQueries() {}
-
-  private func addresses(of family: NIOBSDSocket.ProtocolFamily) -> EventLoopFuture<[SocketAddress]> {
-    loop.makeSucceededFuture(Array(addresses.filter { $0.protocol == family }.prefix(Self.maxAddressesPerFamily)))
   }
 }
 

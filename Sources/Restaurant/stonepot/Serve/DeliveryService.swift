@@ -1,4 +1,5 @@
 import Gateway
+import Link
 import Logging
 import NIOCore
 import Outgoing

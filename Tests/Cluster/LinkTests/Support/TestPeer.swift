@@ -33,7 +33,7 @@ final class TestPeer: PeerDelegate {
   static func make(
     _ name: String, cluster: String = "test", slotCount: Int = 8, secrets: [String] = ["secret"],
     tls: PeerCredentials.TLS? = nil, credentials: PeerCredentials? = nil, versions: ClosedRange<UInt64> = 1...1,
-    node: String? = nil, seed: UInt64 = 1,
+    node: String? = nil, seed: UInt64 = 1, names: TestNames = TestNames(),
     _ configure: (inout PeerSettings) -> Void = { _ in }
   ) -> TestPeer {
     let peer = TestPeer(name)
@@ -54,7 +54,7 @@ final class TestPeer: PeerDelegate {
       group: MultiThreadedEventLoopGroup.singleton,
       // Different names give different nonces.
       random: SplitMix64(seed: seed &+ name.utf8.reduce(0) { $0 &* 31 &+ UInt64($1) }), delegate: peer,
-      logger: Logger(label: name) { _ in SwiftLogNoOpLogHandler() })
+      logger: Logger(label: name) { _ in SwiftLogNoOpLogHandler() }, lookUp: names.lookUp)
     peer.networkBox.withLock { $0 = network }
     return peer
   }
