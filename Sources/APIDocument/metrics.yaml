@@ -44,7 +44,7 @@ Certificates and keys:
   tls_reloads_failed_total peer_tls_reloads_failed_total token_keys_reloads_failed_total: >-
     and refused: the log has the reason
   tls_certificate_expiry_seconds peer_tls_certificate_expiry_seconds: >-
-    the end of the certificate, in seconds since 1970: alert two weeks before
+    the earliest expiry in the certificate chain, in seconds since 1970: alert two weeks before
 
 Rooms:
   rooms_warm rooms_memory_bytes: >-
@@ -143,6 +143,8 @@ Cluster:
     wrong secret, certificate, cluster or version; the log says which
   peer_connections_refused_total: >-
     too many handshakes at once: close the peers' port to strangers
+  peer_dials_queued: >-
+    connections that wait to be dialed; normal for a moment after a start
   peer_dials_failed_total: >-
     normal while a process is down
   peer_silences_total peer_overloads_total: >-
@@ -182,6 +184,10 @@ Conversations:
     attempts after a room or the store did not answer; normal when a node stops
   conversation_reconnects_total: >-
     connections to the provider that were replaced; Gemini asks for that about every ten minutes
+
+Logs:
+  log_queue_bytes log_lines_dropped_total: >-
+    output that waits for its reader; lines that were lost. Rising: check the log collector and its disk
 
 Traces:
   spans_exported_total: >-

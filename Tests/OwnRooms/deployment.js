@@ -25,12 +25,14 @@ export class Deployment {
   log = "";
   /** The signals by which processes have ended on their own. Each is started again, as by a supervisor. */
   crashes = [];
+  /** The log is not read while this promise is pending. */
+  logStall;
   #processes = new Map();
   #sessions = [];
 
   /** The options are for every process. */
-  constructor({ program = VOTE, env = {}, options = [] } = {}) {
-    Object.assign(this, { program, env, options });
+  constructor({ program = VOTE, env = {}, options = [], stdout = "inherit" } = {}) {
+    Object.assign(this, { program, env, options, stdout });
   }
 
   url = (index, path) => `http://127.0.0.1:${PORT + index}/${path}`;
@@ -45,9 +47,12 @@ export class Deployment {
 
   #spawn(index, program, args) {
     const env = { SWIFT_BACKTRACE: "enable=no", ...this.env };
-    const process = new Deno.Command(program, { args, env, stderr: "piped" }).spawn();
+    const process = new Deno.Command(program, { args, env, stdout: this.stdout, stderr: "piped" }).spawn();
     const ended = (async () => {
-      for await (const text of process.stderr.pipeThrough(new TextDecoderStream())) this.log += text;
+      for await (const text of process.stderr.pipeThrough(new TextDecoderStream())) {
+        this.log += text;
+        await this.logStall;
+      }
       const { signal } = await process.status;
       if (!this.#processes.has(index)) return;
       assert(signal, `a process has exited:\n${this.log}`);
@@ -91,6 +96,7 @@ export class Deployment {
     return new TextDecoder().decode(stderr);
   }
 
+  process = (index) => this.#processes.get(index).process;
   pid = (index) => this.#processes.get(index).process.pid;
 
   async kill(index, signal = "SIGKILL") {

@@ -20,7 +20,8 @@ enum { signal_count = sizeof fatal_signals / sizeof *fatal_signals };
 static struct sigaction previous[signal_count];
 static _Thread_local int own_lane = STONEPOT_CRASH_WITHOUT_LANE;
 static atomic_flag is_crashing = ATOMIC_FLAG_INIT;
-static int crashed_lane, timeout_seconds;
+static int crashed_lane;
+static atomic_int timeout_seconds;
 static sem_t crashed, reported;
 // Opened early, because a crashing process may have no free descriptor.
 static int null_device, descriptors;
@@ -57,18 +58,27 @@ static void handle(int number, siginfo_t *info, void *context) {
   // A backtrace takes seconds, in which peers and clients must not wait for this process.
   stonepot_close_sockets();
   for (int index = 0; index < signal_count; index++) sigaction(fatal_signals[index], &previous[index], NULL);
+  // Swift's handler catches its own faults when it reads memory. A blocked one would end the process before the flush.
+  sigset_t own;
+  sigemptyset(&own);
+  sigaddset(&own, number);
+  pthread_sigmask(SIG_UNBLOCK, &own, NULL);
   struct sigaction next;
   sigaction(number, NULL, &next);
   if (next.sa_flags & SA_SIGINFO && next.sa_handler != SIG_DFL && next.sa_handler != SIG_IGN) {
     next.sa_sigaction(number, info, context);
   }
+  stonepot_flush_output();
+  // Process 1 of a container ignores a signal that has no handler.
+  if (getpid() == 1) _exit(128 + number);
   // Swift's handler returns and relies on the fault to repeat itself, which a signal that was sent does not.
   signal(number, SIG_DFL);
   raise(number);
 }
 
-void stonepot_install_crash_handler(int report_timeout_seconds) {
-  timeout_seconds = report_timeout_seconds;
+void stonepot_set_crash_report_timeout(int seconds) { timeout_seconds = seconds; }
+
+void stonepot_install_crash_handler(void) {
   sem_init(&crashed, 0, 0);
   sem_init(&reported, 0, 0);
   null_device = open("/dev/null", O_RDWR | O_CLOEXEC);
@@ -107,6 +117,7 @@ void stonepot_close_sockets(void) {
       int descriptor = atoi(entry->d_name);
       struct stat status;
       // The log may be a socket.
+      if (descriptor == stonepot_output_target(STDOUT_FILENO) || descriptor == stonepot_output_target(STDERR_FILENO)) continue;
       if (descriptor > STDERR_FILENO && fstat(descriptor, &status) == 0 && S_ISSOCK(status.st_mode)) {
         dup3(null_device, descriptor, O_CLOEXEC);
       }

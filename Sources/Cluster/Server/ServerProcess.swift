@@ -36,6 +36,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     // Ends with the process.
     Task { [repeatedLogs] in await ContinuousClock().repeatEvery(RepeatedLogs.flushInterval) { repeatedLogs.flush() } }
     logger = Logger(label: Application.programName)
+    OutputQueue.start(logger: logger)
   }
 
   package func run() async throws {
@@ -74,6 +75,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     let stop = await stopSignal()
     let metrics = PrometheusRegistry()
     MetricsSystem.bootstrap(metrics)
+    OutputQueue.startMetrics()
     Hindrance.record(.starting)
     logSettings()
     let descriptors = Descriptors.raiseLimit()
@@ -187,7 +189,14 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     try await member.listen()
     let taking = Task { await member.run() }
     logger.notice("looking for a node")
-    try await beginning.wait.value(saying: "waiting for a node") { _ in await member.agent.meetNode() }
+    try await beginning.wait.value(saying: "waiting for a node") { _ in
+      // Wrong credentials may be why no node responds.
+      let reloading = Task {
+        await ContinuousClock().repeatEvery(.seconds(2)) { await onOwnThread { member.network.reloadCredentials() } }
+      }
+      defer { reloading.cancel() }
+      await member.agent.meetNode()
+    }
     let stats = ClusterStats(
       name: peers.name, node: member.agent.me, metrics: beginning.metrics, records: records, startedAt: time.now(),
       agent: member.agent)
@@ -222,7 +231,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     var running: [any Service] = [GatewayService(gateway: gateway, logger: logger, application: application)] + own
     if let traces = try traceService() { running.insert(traces, at: 0) }
     if let hangups = beginning.hangups {
-      running.append(CredentialsService(gateway: gateway, network: member?.network, hangups: hangups))
+      running.append(CredentialsService(gateway: gateway, network: member?.network, hangups: hangups, logger: logger))
     }
     // Service names for the log, because a full description would contain settings.
     func name(_ service: any Service) -> String { "\(type(of: service))" }
@@ -257,7 +266,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
 
   private var isFileShared: Bool { if case .postgres = settings.store { false } else { settings.peers != nil } }
 
-  private var isOnTerminal: Bool { isatty(STDERR_FILENO) == 1 }
+  private var isOnTerminal: Bool { OutputQueue.isTerminal(STDERR_FILENO) }
 
   /// What is wrong for a deployment is expected when somebody tries the server on their own machine.
   private var deploymentAdviceLevel: Logger.Level { isOnTerminal && settings.isLoopbackOnly ? .notice : .warning }

@@ -16,6 +16,7 @@ struct Faulty: Room {
     case add(amount: Int)
     case trapLater, trapWhenLoaded, recurse, hang
     case sleep(seconds: Double)
+    case print(lines: Int)
   }
   enum Event: Codable {
     case added(amount: Int)
@@ -34,6 +35,13 @@ struct Faulty: Room {
     case .hang:
       FileHandle.standardError.write(Data("hanging\n".utf8))
       while true { pause() }
+    case .print(let lines):
+      for number in 0..<lines {
+        let line = "line \(number) \(String(repeating: ".", count: 1000))"
+        print(line)
+        FileHandle.standardError.write(Data("\(line)\n".utf8))
+      }
+      return []
     case .sleep(let seconds):
       Thread.sleep(forTimeInterval: seconds)
       return []

@@ -57,7 +57,7 @@ final class CrashReporter {
       lanes.append(
         Lane(loop: loop, thread: try await thread.get(), detector: node?.turnTimeoutSeconds.map(StallDetector.init)))
     }
-    stonepot_install_crash_handler(Int32(reportTimeoutSeconds))
+    stonepot_set_crash_report_timeout(Int32(reportTimeoutSeconds))
     Thread.detachNewThread { [lanes] in
       CrashReporter(lanes: lanes, node: node, sharedFile: sharedFile, logger: logger).run()
     }

@@ -1,6 +1,7 @@
 import Foundation
 import Gateway
 import RestaurantAPI
+import Server
 
 /// Writes at once and in one piece, also into a pipe, so that it keeps its place among a server's log lines.
 func say(_ text: String, terminator: String = "\n") {
@@ -11,7 +12,7 @@ func say(_ text: String, terminator: String = "\n") {
 enum TerminalCode {
   /// The code, then a caption and the link on a line of its own.
   static func show(_ link: String, caption: String) {
-    let code = lines(of: link, isColoured: isatty(STDOUT_FILENO) == 1)
+    let code = lines(of: link, isColoured: OutputQueue.isTerminal(STDOUT_FILENO))
     say(([""] + code + [caption, "", "  \(link)", ""]).joined(separator: "\n"))
   }
 

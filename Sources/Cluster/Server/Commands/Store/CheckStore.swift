@@ -67,7 +67,8 @@ package struct CheckStore<Application: CommandApplication>: AsyncParsableCommand
 
 /// Prints a last line if the process crashes.
 private func reportCrash(_ line: @escaping @Sendable () -> String?) {
-  stonepot_install_crash_handler(3)
+  stonepot_install_crash_handler()
+  stonepot_set_crash_report_timeout(3)
   Thread.detachNewThread {
     while stonepot_wait_for_crash(60_000) == STONEPOT_NO_CRASH {}
     if let line = line() { print(line) }
