@@ -68,8 +68,10 @@ public indirect enum OrderCommand: Sendable, Equatable {
     case membership
     /// The records: the order begins with this participant and is for the circle's members only.
     case initiative
+    /// The records: a member moves here from another seat of theirs. From feature level 6 on.
+    case replacement
 
-    var isOfRecords: Bool { self == .membership || self == .initiative }
+    var isOfRecords: Bool { self == .membership || self == .initiative || self == .replacement }
   }
 
   public struct NewItem: Sendable, Equatable {

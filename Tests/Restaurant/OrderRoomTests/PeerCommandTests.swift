@@ -94,7 +94,7 @@ extension SplitMix64 {
         .init(
           name: text(), tenant: optional { TenantID($0.text()) }, circle: optional { $0.text() },
           phone: optional { $0.text() },
-          authority: pick([.none, .room, .membership, .initiative])))
+          authority: pick([.none, .room, .membership, .initiative, .replacement])))
     case 1: .leave(removeItems: once(in: 2))
     case 2:
       .addItem(

@@ -11,14 +11,14 @@ extension OrderLogic {
   /// - After the end nobody joins. A join that changes nothing is answered with the full state.
   /// - If a tenant or circle is given, it must be the order's, because the state must not be shown to others.
   /// - An order that began in the records accepts only participants that the records confirm.
-  /// - A locked order accepts no new participants, unless nobody is left who could unlock it.
+  /// - A locked order accepts no new participants, unless nobody is left who could unlock it, or they replace one.
   /// - If everybody has left, the next to join becomes the owner.
   static func decide(
     _ join: OrderCommand.Join, by id: ParticipantID, order: CollaborativeOrder?, context: TenantContext,
     at moment: Moment
   ) throws(OrderRejection) -> [OrderEvent] {
     guard let order else {
-      guard join.authority != .membership else {
+      guard join.authority != .membership, join.authority != .replacement else {
         throw OrderRejection(.orderNotFound, "the order has not been started")
       }
       let creation = try create(join, by: id, context: context, at: moment)
@@ -38,7 +38,7 @@ extension OrderLogic {
     guard !order.isForMembers || join.authority.isOfRecords else {
       throw OrderRejection(.notMember, "the order is for members of its circle, who are let in by the tenant's server")
     }
-    guard order.status == .active || order.participants.isEmpty else {
+    guard order.status == .active || order.participants.isEmpty || join.authority == .replacement else {
       throw OrderRejection(.orderLocked, "the order is locked and takes no new participants")
     }
     guard order.participants.count < order.limits.maxParticipants else {

@@ -27,6 +27,8 @@ struct CircleOrderRequest: Sendable {
   let target: Target
   /// What they are called in this order, if not as in the circle.
   var name: String?
+  /// Whether they come from another seat in this order, so that a lock does not keep them out.
+  var replacesSeat = false
 
   var visitor: Visitor? { if case .visitor(let visitor, _) = caller { visitor } else { nil } }
   var channel: CustomerChannel? { if case .customer(_, let channel) = caller { channel } else { nil } }

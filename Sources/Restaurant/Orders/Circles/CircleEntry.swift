@@ -55,7 +55,7 @@ extension CollaborativeOrders {
     if let order = admission.order, !order.order.isOpen { try await open(order) }
     let join = OrderCommand.Join(
       name: request.name ?? participant.name, tenant: request.tenant, circle: record?.circle ?? room.name,
-      authority: record == nil ? .none : .membership)
+      authority: request.replacesSeat ? .replacement : record == nil ? .none : .membership)
     let source: OperationSource = request.channel == .tenant ? .records : .person
     let joined = try await ask(operation(.join(join), by: participant.id, from: source), record, in: room)
     // A room accepts a join after its end, but nobody is added.

@@ -125,7 +125,8 @@ extension OwnCircles {
     let caller = CircleOrderRequest.Caller.visitor(visitor, try await guests.rule(of: circle.tenant))
     do {
       let own = try await orders.enter(
-        CircleOrderRequest(tenant: circle.tenant, caller: caller, target: .room(room, circle: circle.id))
+        CircleOrderRequest(
+          tenant: circle.tenant, caller: caller, target: .room(room, circle: circle.id), replacesSeat: canMerge)
       ).seat.participant.id
       for other in seats.map(\.participant) where other != own {
         if canMerge {

@@ -14,7 +14,7 @@ extension RecordTransaction {
     _ orders: [PlacedOrder], of order: CollaborativeOrderRecord, _ state: CollaborativeOrder, at now: Timestamp
   ) throws -> [PlacedOrder] {
     guard let type = orders.first?.kind else { return [] }
-    var entered = try self.contact(of: state).map { try keep(placed: $0, for: type) }
+    var entered = try currentContact(in: order.room, state).map { try keep(placed: $0, for: type) }
     if let placed = entered, state.isForMembers, let circle = try circle(of: state, in: order.room) {
       try importProfiles(of: circle)
       entered = try remember(placed, in: order.room, of: circle)

@@ -183,6 +183,45 @@ struct MemberTests {
     }
   }
 
+  @Test("a new phone gets the member's dishes in a locked order, which takes nobody else")
+  func newPhoneWhileLocked() async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi", "Nani")
+      let host = try await home.own.order(with: id, by: home["Asha"])
+      let dish = OrderCommand.NewItem(dishName: "Dal", dishType: .veg, quantity: 1, price: 120)
+      try await home.act(.addItem(dish), at: home.own.order(with: id, by: home["Ravi"]))
+      try await home.act(.lock, at: host)
+      for name in ["Ravi", "Nani"] {
+        let code = try await home.link(.member(home.member(name, of: id).id), to: id)
+        _ = try await home.own.join(by: code, as: home["New\(name)"], called: name)
+      }
+      #expect(try await home.state(at: host).participants.map(\.name) == ["Asha", "Ravi"])
+      try await home.act(.unlock, at: host)
+      let place = try await home.own.order(with: id, by: home["NewRavi"])
+      #expect(try await home.state(at: host).items.map(\.addedBy) == [place.participant])
+    }
+  }
+
+  @Test("the kitchen does not get an address that was withdrawn after the host chose it", arguments: [false, true])
+  func withdrawnAddress(isWithdrawn: Bool) async throws {
+    try await withNotices(.sqlite) { scene in
+      let home = Household(scene)
+      let id = try await home.family("Ravi")
+      try await home.deliver(with: id, by: home["Asha"], to: ashas)
+      let host = try await home.own.order(with: id, by: home["Ravi"])
+      let chosen = Contact(name: "Ravi", phone: ravi, address: ashas.address, note: ashas.note)
+      _ = try await scene.node.orders.setFulfilment(
+        FulfilmentChange(type: .delivery, contact: .replace(chosen)), in: host.room, try await home.state(at: host),
+        by: host.participant)
+      if isWithdrawn { try await home.own.deleteAddress(in: id, of: home["Asha"]) }
+      try await home.place(host)
+      #expect(try await home.rows("SELECT 1 FROM orders") == 2)
+      #expect(try await home.rows("SELECT 1 FROM orders WHERE contact LIKE '%Lake View%'") == (isWithdrawn ? 1 : 2))
+      #expect(try await home.contact(at: host) == (isWithdrawn ? Contact(name: "Ravi", phone: ravi) : chosen))
+    }
+  }
+
   @Test("notes that are changed in one batch of the room are all stored")
   func notesAtOnce() async throws {
     try await withNotices(.sqlite) { scene in
