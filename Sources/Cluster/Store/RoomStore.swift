@@ -32,7 +32,7 @@ public protocol RoomStore: Sendable {
 
   /// Writes a node's heartbeat, with the time of the store's own clock.
   ///
-  /// Also deletes heartbeats that are older than seven days. Like `claim`, it fails during a
+  /// At least daily, it also deletes heartbeats that are older than seven days. Like `claim`, it fails during a
   /// `StoreStatistics.commitFailure`, so that nodes that can commit take this one's slots.
   ///
   /// - Parameters:

@@ -175,12 +175,14 @@ struct PostgresOpeningTests {
     let store = try await open()
     for name in ["old", "older", "new"] { try await store.beat(NodeID(name), address: name, pid: 1) }
     let raw = try RawPostgres(url)
-    try raw.query("UPDATE nodes SET heartbeat = heartbeat - interval '6 days' WHERE node = 'old'")
-    try raw.query("UPDATE nodes SET heartbeat = heartbeat - interval '8 days' WHERE node = 'older'")
+    try raw.query("UPDATE heartbeats SET at = at - 6 * 86400e6 WHERE name = 'old'")
+    try raw.query("UPDATE heartbeats SET at = at - 8 * 86400e6 WHERE name = 'older'")
+    try raw.query("UPDATE nodes SET heartbeat = heartbeat - interval '8 days'")
     try await store.beat(NodeID("new"), address: "new", pid: 1)
     let nodes = try await store.nodes()
     #expect(nodes.map(\.node.name) == ["new", "old"])
     #expect(nodes[1].age >= .seconds(6 * 86400))
+    #expect(try raw.query("SELECT name FROM heartbeats WHERE kind = 'node' ORDER BY 1") == ["new", "old"])
     await store.close()
   }
 
@@ -306,7 +308,7 @@ struct PostgresOpeningTests {
     try raw.query("DELETE FROM journal")
     #expect(try await historyAfterFailover() == "first.2")
     try await mark(store)
-    try raw.query("UPDATE meta SET value = value::int8 - 1 WHERE key LIKE 'mark %'")
+    try raw.query("UPDATE heartbeats SET at = at - 1 WHERE kind = 'mark'")
     #expect(try await historyAfterFailover() == "first.3")
 
     // The epoch of a claim may be lost even if all earlier commits are there.

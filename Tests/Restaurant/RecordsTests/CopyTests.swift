@@ -39,7 +39,7 @@ struct CopyTests {
   ///
   /// - Returns: the tables.
   private func fillRecords(of store: any RecordStore) async throws -> Set<String> {
-    let parts: Set<String> = ["rooms", "journal", "snapshots", "timers", "slots", "nodes", "meta"]
+    let parts: Set<String> = ["rooms", "journal", "snapshots", "timers", "slots", "nodes", "heartbeats", "meta"]
     return try await store.writeRecords { records in
       var columns: [String: [(name: String, isInteger: Bool)]] = [:]
       for row in try records.run(records.catalog) {

@@ -26,7 +26,7 @@ enum CopiedSchema {
   /// Copied as whole rooms, because their numbers differ in each store.
   static let rooms: Set<String> = ["rooms", "journal", "snapshots", "timers"]
   /// Not copied.
-  static let own: Set<String> = ["slots", "nodes"]
+  static let own: Set<String> = ["slots", "nodes", "heartbeats"]
   /// Columns that the store numbers itself, in the order of writing.
   static let numbers = ["outbox": "id"]
 

@@ -19,6 +19,8 @@ public enum FeatureLevel: Int, Sendable {
 
   /// No node gets much more than its share of the slots.
   public static let boundedPlacement = memberProfiles
+  /// PostgreSQL keeps heartbeats, marks and stats in `PostgresHeartbeats`.
+  static let heartbeatTable = memberProfiles
 
   /// This program's, and that of a new store.
   public static let current = memberProfiles

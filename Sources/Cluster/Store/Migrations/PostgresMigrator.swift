@@ -35,7 +35,7 @@ struct PostgresMigrator {
   var isDue: Bool {
     get throws {
       try !PostgresDatabase.hasStore(connection) || label.number("schema_version") != settings.migrations.last?.number
-        || label.nextRecordMigration() != nil
+        || label.nextRecordMigration() != nil || !PostgresHeartbeats.exists(on: connection)
     }
   }
 
@@ -78,6 +78,7 @@ struct PostgresMigrator {
     }
     try connection.run(PostgresSchema.meta)
     if try label.migrateRooms(begin: { try PostgresDatabase.prepareNewStore(connection) }) { return true }
+    if try !PostgresHeartbeats.exists(on: connection) { try connection.run(PostgresHeartbeats.create) }
     guard includingRecords, let next = try label.nextRecordMigration() else { return false }
     try connection.run(next.sql + next.postgres)
     try label.markApplied(next)

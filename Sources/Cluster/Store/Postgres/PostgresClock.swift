@@ -6,8 +6,13 @@ internal import Synchronization
 final class PostgresClock: Sendable {
   /// When a process last agreed with the server's clock.
   static let key = CopiedSchema.notePrefix + "clock"
+  private static let legacyTime = "(SELECT value::int8 FROM meta WHERE key = '\(key)')"
+  private static let legacyRead = PostgresStatement(
+    "read_clock", "SELECT \(PostgresMark.now) / 1000, \(legacyTime) / 1000, (\(FeatureLevel.query))")
   private static let read = PostgresStatement(
-    "read_clock", "SELECT \(PostgresMark.now) / 1000, (SELECT value::int8 / 1000 FROM meta WHERE key = '\(key)')")
+    "read_clock",
+    "SELECT \(PostgresMark.now) / 1000, coalesce(\(PostgresHeartbeats.latest(of: .note, named: "'\(key)'")), \(legacyTime)) / 1000"
+  )
 
   private let clock: CheckedClock
   private let logger: Logger?
@@ -22,14 +27,17 @@ final class PostgresClock: Sendable {
   var offset: Duration { last.withLock { $0.offset } }
 
   func compare(on connection: PostgresConnection) throws(PostgresFailure) {
-    let row = try connection.run(Self.read)
+    let legacy = try connection.runLegacy(Self.legacyRead)
+    let row = if let legacy { legacy } else { try PostgresHeartbeats.run(Self.read, on: connection) }
     let (now, agreedAt) = (Timestamp(millis: row.int64(0, 0)), row.optional(0, 1).map(Timestamp.init(millis:)))
     let (verdict, offset) = clock.compare(with: now, agreedAt: agreedAt)
     if last.withLock({ exchange(&$0, with: (verdict, offset)) }).verdict != verdict { log(verdict, offset) }
     if verdict == .agreed, agreedAt.map({ CheckedClock.agree(now, $0) }) != true {
-      try PostgresMark.touch(Self.key, on: connection)
+      guard connection.usesHeartbeatTable else { return try PostgresMark.touch(Self.key, on: connection) }
+      try PostgresHeartbeats.touch(note: Self.key, on: connection)
     } else if verdict == .storeIsWrong, agreedAt != nil {
       try connection.run("DELETE FROM meta WHERE key = '\(Self.key)'")
+      if connection.usesHeartbeatTable { try PostgresHeartbeats.delete(note: Self.key, on: connection) }
     }
   }
 

@@ -35,7 +35,7 @@ public struct PostgresConfiguration: Sendable {
   /// The timeout for a statement, 5 s by default; then the connection is closed. Longer: tolerates a slow disk.
   /// Shorter: notices a dead server sooner.
   public var answerTimeout = Duration.seconds(5)
-  /// The timeout for connecting, 3 s by default. libpq uses whole seconds, at least two.
+  /// The timeout for each response while connecting, 3 s by default. It counts in whole seconds, at least two.
   public var connectTimeout = Duration.seconds(3)
   /// How long a process waits for the others to find a new server, 8 s by default: they may first have to give up a
   /// statement and a connection. Shorter: a new history although nothing was lost. Longer: a later start.
@@ -60,6 +60,9 @@ public struct PostgresConfiguration: Sendable {
   public var logger: Logger?
   /// Additional schema steps for tests.
   public var extraMigrations: [(number: Int, sql: String)] = []
+
+  /// Shared by all copies, and so by all connections of a store.
+  var connector = PostgresConnector()
 
   public init(url: String, cluster: String = "stonepot", history: String) {
     self.url = url

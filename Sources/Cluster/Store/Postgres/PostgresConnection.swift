@@ -25,82 +25,23 @@ final class PostgresConnection {
   /// Whether the last statement outside of a pipeline has changed or returned a row.
   private(set) var hasAffectedRows = false
 
-  /// One of the servers that the URL names, as libpq's parameters.
-  typealias Host = [(name: String, value: String)]
+  /// Whether this connection has seen `FeatureLevel.heartbeatTable`.
+  var usesHeartbeatTable = false
+  let openedAt: ContinuousClock.Instant
 
-  /// Connects.
-  ///
-  /// The defaults here let it notice a dead server within seconds instead of hours. The URL's parameters override them.
-  init(_ settings: PostgresConfiguration, host: Host = []) throws(PostgresFailure) {
+  /// - Parameter host: nil for the first that accepts the connection.
+  init(_ settings: PostgresConfiguration, host: PostgresConnector.Host? = nil) throws(PostgresFailure) {
     answerTimeout = settings.answerTimeout
-    pointer = try Self.connect(settings, host: host)
+    pointer = try settings.connector.connect(settings, to: host)
+    openedAt = .now
     PQsetnonblocking(pointer, 1)
     PQsetNoticeProcessor(pointer, { _, _ in }, nil)
-  }
-
-  /// libpq tries no further host after one that accepts the connection and closes it, as a server does while it dies, and a
-  /// proxy for as long as its server is down. So the remaining ones are tried here.
-  private static func connect(_ settings: PostgresConfiguration, host: Host) throws(PostgresFailure) -> OpaquePointer {
-    guard let first = attempt(settings, host: host) else { throw .lost("out of memory") }
-    if PQstatus(first) == CONNECTION_OK { return first }
-    defer { PQfinish(first) }
-    let (name, port) = (PQhost(first).map { String(cString: $0) }, PQport(first).map { String(cString: $0) })
-    let rest = hosts(of: first).drop { host in
-      !host.contains { $0.name != "port" && $0.value == name }
-        || host.contains { $0.name == "port" && $0.value != port }
-    }
-    for host in rest.dropFirst() {
-      let next = attempt(settings, host: host)
-      if let next, PQstatus(next) == CONNECTION_OK { return next }
-      PQfinish(next)
-    }
-    throw .lost(message(of: first))
-  }
-
-  private static func attempt(_ settings: PostgresConfiguration, host: Host) -> OpaquePointer? {
-    let seconds = max(2, settings.connectTimeout.components.seconds)
-    let options: [(String, String)] = [
-      ("connect_timeout", "\(seconds)"), ("keepalives_idle", "5"), ("keepalives_interval", "2"),
-      ("keepalives_count", "3"), ("tcp_user_timeout", "\(settings.answerTimeout.components.seconds * 1000)"),
-      ("fallback_application_name", "stonepot"), ("dbname", settings.url), ("client_encoding", "UTF8"),
-    ]
-    let names = (options.map(\.0) + host.map(\.name)).map { strdup($0) }
-    let values = (options.map(\.1) + host.map(\.value)).map { strdup($0) }
-    defer { for text in names + values { free(text) } }
-    return (names.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { names in
-      (values.map { UnsafePointer($0) } + [nil]).withUnsafeBufferPointer { values in
-        PQconnectdbParams(names.baseAddress, values.baseAddress, 1)
-      }
-    }
   }
 
   deinit { PQfinish(pointer) }
 
   /// The server process of this connection, as reported when it was opened. A pooler reports something else.
   var process: Int32 { PQbackendPID(pointer) }
-
-  /// All servers that the URL, its service or the environment name.
-  var hosts: [Host] { Self.hosts(of: pointer) }
-
-  private static func hosts(of pointer: OpaquePointer) -> [Host] {
-    guard let options = PQconninfo(pointer) else { return [] }
-    defer { PQconninfoFree(options) }
-    var lists: [(name: String, values: [String])] = []
-    var option = options
-    while let name = option.pointee.keyword.map({ String(cString: $0) }) {
-      if ["host", "hostaddr", "port"].contains(name), let value = option.pointee.val {
-        lists.append((name, String(cString: value).components(separatedBy: ",")))
-      }
-      option += 1
-    }
-    return (0..<(lists.map(\.values.count).max() ?? 0)).map { index in
-      lists.map { name, values in
-        // One port is that of all hosts. An empty one would not replace the URL's list.
-        let value = values[min(index, values.count - 1)]
-        return (name, name == "port" && value.isEmpty ? "5432" : value)
-      }
-    }
-  }
 
   /// From 0 to below 1, different for each connection.
   var share: Double { Double(process.magnitude % 16) / 16 }
@@ -247,7 +188,7 @@ final class PostgresConnection {
       state: field("C") ?? "", message: message, isConnectionLost: PQstatus(pointer) != CONNECTION_OK)
   }
 
-  private static func message(of pointer: OpaquePointer) -> String {
+  static func message(of pointer: OpaquePointer) -> String {
     let text = String(cString: PQerrorMessage(pointer))
     return text.split(separator: "\n").map { $0.drop { $0 == " " || $0 == "\t" } }.joined(separator: "; ")
   }

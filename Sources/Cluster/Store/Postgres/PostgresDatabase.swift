@@ -23,7 +23,7 @@ enum PostgresDatabase {
   ///
   /// - Parameter isFirst: also checks for a pooler and, depending on the settings, creates or upgrades the schema.
   static func connect(
-    _ settings: PostgresConfiguration, host: PostgresConnection.Host = [], isFirst: Bool = false
+    _ settings: PostgresConfiguration, host: PostgresConnector.Host? = nil, isFirst: Bool = false
   ) throws(StoreError) -> Opened {
     do {
       let connection = try PostgresConnection(settings, host: host)
@@ -36,6 +36,7 @@ enum PostgresDatabase {
       if isFirst, settings.migrates { try migrate(connection, settings) }
       let greeting = try greeting(connection, settings)
       connection.timeline = greeting.timeline
+      connection.usesHeartbeatTable = greeting.featureLevel >= FeatureLevel.heartbeatTable.rawValue
       return (connection, greeting)
     } catch {
       throw StoreError(postgres: error)
@@ -85,23 +86,24 @@ enum PostgresDatabase {
   static func prepareNewStore(_ connection: PostgresConnection) throws {
     try checkEncoding(connection)
     try setMeta("timeline", "\(connection.server.timeline ?? 0)", on: connection)
-    try setMeta("origin", try origin(connection), on: connection)
+    try setMeta("origin", try origin(connection) ?? "", on: connection)
   }
 
   static func greeting(_ connection: PostgresConnection, _ settings: PostgresConfiguration) throws -> Greeting {
-    guard try hasStore(connection) else {
-      throw StoreError.refused("the database has no Stonepot store")
-    }
-    let cluster = try label(connection, settings).identity().cluster
+    guard let origin = try origin(connection) else { throw StoreError.refused("the database has no Stonepot store") }
     // One statement, because another connection may start a history at any time.
-    let columns = ["history", "timeline", "origin", "feature_level"].map { "max(value) FILTER (WHERE key = '\($0)')" }
-    let row = try connection.run("SELECT \(columns.joined(separator: ", ")) FROM \(PostgresSchema.name).meta")
-    let identity = StoreIdentity(cluster: cluster, history: row.asText(0) ?? "")
-    let noted = (row.asText(1).flatMap { Int64($0) } ?? 0, row.asText(2))
+    let result = try connection.run(
+      """
+      SELECT key, value FROM meta
+      WHERE key IN ('schema_version', 'feature_level', 'cluster', 'slots', 'history', 'timeline', 'origin')
+      """)
+    let values = result.rows.reduce(into: [String: String]()) { $0[result.string($1, 0)] = result.string($1, 1) }
+    let label = label(connection, settings, values: values)
+    let noted = (Int64(try label.number("timeline")), values["origin"])
     let timeline = PostgresTimeline(system: connection.server.system, number: connection.server.timeline ?? noted.0)
-    return Greeting(
-      identity: identity, timeline: timeline, origin: try origin(connection), noted: noted,
-      featureLevel: row.asText(3).flatMap { Int($0) } ?? 0)
+    return try Greeting(
+      identity: label.identity(), timeline: timeline, origin: origin, noted: noted,
+      featureLevel: label.number("feature_level"))
   }
 
   /// Only for new stores: an existing one has already refused what it cannot encode.
@@ -116,12 +118,16 @@ enum PostgresDatabase {
     }
   }
 
-  static func label(_ connection: PostgresConnection, _ settings: PostgresConfiguration) -> StoreLabel {
+  /// - Parameter values: the rows of `meta`, if they have been read.
+  static func label(
+    _ connection: PostgresConnection, _ settings: PostgresConfiguration, values: [String: String]? = nil
+  ) -> StoreLabel {
     StoreLabel(
       place: "the store", cluster: settings.cluster, history: settings.history, steps: settings.migrations,
       records: settings.records,
       execute: { _ = try connection.run($0) },
-      read: { try meta($0, on: connection) }, write: { try setMeta($0, $1, on: connection) })
+      read: { key in if let values { values["\(key)"] } else { try meta(key, on: connection) } },
+      write: { try setMeta($0, $1, on: connection) })
   }
 
   // MARK: History
@@ -136,17 +142,21 @@ enum PostgresDatabase {
     _ greeting: Greeting, rewoundTo history: String?, on connection: PostgresConnection
   ) throws -> StoreIdentity {
     try PostgresStandby.admitWrite(on: connection)
-    return try connection.transaction {
-      try connection.run("SELECT pg_advisory_xact_lock(\(PostgresSchema.lock))")
-      if let history, try meta("history", on: connection) == greeting.identity.history {
-        try setMeta("history", history, on: connection)
-      }
-      try setMeta("timeline", "\(greeting.timeline.number)", on: connection)
-      try setMeta("origin", greeting.origin, on: connection)
-      return StoreIdentity(
-        cluster: greeting.identity.cluster, history: try meta("history", on: connection) ?? greeting.identity.history)
-    }
+    // In one round trip: on a slow connection the lock would outlast the other processes' timeout.
+    let known = greeting.identity
+    let result = try connection.run(together: [
+      (lockSchema, []), (setMeta, [.text("timeline"), .text("\(greeting.timeline.number)")]),
+      (setMeta, [.text("origin"), .text(greeting.origin)]),
+      (replaceHistory, [.text(known.history), .text(history ?? known.history)]),
+    ])
+    return StoreIdentity(cluster: known.cluster, history: result.asText(0) ?? known.history)
   }
+
+  private static let lockSchema = PostgresStatement(
+    "lock_schema", "SELECT pg_advisory_xact_lock(\(PostgresSchema.lock))")
+  private static let replaceHistory = PostgresStatement(
+    "replace_history",
+    "UPDATE meta SET value = CASE value WHEN $1 THEN $2 ELSE value END WHERE key = 'history' RETURNING value")
 
   /// Whether `pg_upgrade` has made this server from the one with that origin. It needs a clean shutdown, so nothing is lost.
   /// Unlike a dump that happens to give the table the same OID, it leaves rows that are older than their table.
@@ -159,9 +169,10 @@ enum PostgresDatabase {
     return try isOtherSystem && isSameTable && opened.connection.run(sql).count > 0
   }
 
-  private static func origin(_ connection: PostgresConnection) throws -> String {
-    let table = try connection.run("SELECT '\(PostgresSchema.name).meta'::regclass::oid").asText(0) ?? ""
-    return "\(connection.server.system)/\(table)"
+  /// Nil without a store.
+  private static func origin(_ connection: PostgresConnection) throws -> String? {
+    let table = try connection.run("SELECT to_regclass('\(PostgresSchema.name).meta')::oid").asText(0)
+    return table.map { "\(connection.server.system)/\($0)" }
   }
 
   // MARK: Small reads and writes

@@ -26,8 +26,19 @@ enum PostgresDeadSessions {
       AND state_change < clock_timestamp() - $1::int8 * interval '1 millisecond'
     """)
 
-  /// Only of this role, database and application.
+  private static let dueSweep = PostgresStatement(
+    "due_sweep",
+    """
+    SELECT sweep FROM concat_ws(' ', 'sweep', session_user, current_setting('application_name')) AS sweep
+    WHERE coalesce(\(PostgresHeartbeats.latest(of: .note, named: "sweep")), 0)
+      NOT BETWEEN \(PostgresHeartbeats.ago(.seconds(1))) AND \(PostgresHeartbeats.now)
+    """)
+
+  /// Only of this role, database and application. It reads all sessions, so it is skipped if another process has just done it.
   static func endStalled(on connection: PostgresConnection, _ settings: PostgresConfiguration) throws(PostgresFailure) {
+    let due = connection.usesHeartbeatTable ? try PostgresHeartbeats.run(dueSweep, on: connection) : nil
+    if due?.count == 0 { return }
     _ = try connection.run(stalled, PostgresParameters([.integer(settings.idleTimeout.clampedMillis)]))
+    if let due { try PostgresHeartbeats.touch(note: due.string(0, 0), on: connection) }
   }
 }

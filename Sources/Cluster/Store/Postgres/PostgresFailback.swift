@@ -40,13 +40,13 @@ struct PostgresFailback: Sendable {
     let key = consents ? Self.consentPrefix + CopiedSchema.markPrefix + settings.history : Self.objectionKey
     try PostgresMark.touch(key, on: connection)
     guard consents, .now - refused.since >= settings.failoverTimeout else { return false }
-    let lastUsed = "(SELECT max(value) FROM \(PostgresMark.all) AS marks)::int8"
+    let lastUsed = "(SELECT max(value) FROM marks)::int8"
     let obstacles = """
-      SELECT FROM \(PostgresMark.all) AS marks WHERE value > \(PostgresMark.time(settings.answerTimeout, before: lastUsed))
+      SELECT FROM marks WHERE value > \(PostgresMark.time(settings.answerTimeout, before: lastUsed))
         AND NOT EXISTS (SELECT FROM meta WHERE key = '\(Self.consentPrefix)' || marks.key
           AND value > \(PostgresMark.time(settings.answerTimeout * 2)))
       UNION ALL SELECT FROM meta WHERE key = '\(Self.objectionKey)' AND value > \(PostgresMark.time(Self.maxAbsence))
       """
-    return try connection.run(obstacles).count == 0
+    return try !PostgresMark.exists(obstacles, on: connection)
   }
 }

@@ -1,6 +1,6 @@
 internal import RoomCore
 
-/// A row in `meta` that a process renews regularly, to find out after a failover how much of its work has arrived.
+/// A row that a process renews regularly, to find out after a failover how much of its work has arrived.
 ///
 /// If the mark is there, so is everything that was confirmed before it was sent. For later writes it remembers what the
 /// old server promised, and what time it was there.
@@ -35,13 +35,12 @@ struct PostgresMark: Sendable {
   /// Assumes the worst case, an asynchronous standby.
   private static let writeWithoutReplication = writing("0, 1")
 
-  private static func writing(_ replication: String) -> PostgresStatement {
-    PostgresStatement(
-      "mark",
-      """
-      \(upsert)
-      RETURNING value::int8, \(replication), (SELECT value FROM meta WHERE key = 'history')
-      """)
+  private static func writing(_ replication: String) -> (legacy: PostgresStatement, current: PostgresStatement) {
+    let columns = "\(replication), (SELECT value FROM meta WHERE key = 'history')"
+    return (
+      PostgresStatement("mark", "\(upsert) RETURNING value::int8, \(columns), (\(FeatureLevel.query))"),
+      PostgresStatement("mark", "WITH \(PostgresHeartbeats.replace(.mark)) SELECT at, \(columns) FROM new")
+    )
   }
 
   /// - Returns: also the store's history id.
@@ -50,17 +49,30 @@ struct PostgresMark: Sendable {
   ) throws(PostgresFailure) -> (mark: PostgresMark, history: String) {
     let sentAt = connection.clock.now
     let statement = connection.server.showsReplication ? write : writeWithoutReplication
-    let result = try connection.run(statement, PostgresParameters([.text(CopiedSchema.markPrefix + process)]))
+    let key = CopiedSchema.markPrefix + process
+    let legacy = try connection.runLegacy(statement.legacy, [.text(key)])
+    let result =
+      if let legacy { legacy } else {
+        try PostgresHeartbeats.run(statement.current, [.text(key)], locking: key, on: connection)
+      }
     let mark = PostgresMark(
       sentAt: sentAt, confirmedAt: connection.clock.now, writtenAt: result.int64(0, 0),
       isSynchronous: result.bool(0, 1), standbys: result.int(0, 2))
     return (mark, result.string(0, 3))
   }
 
-  /// The processes' marks, for a `FROM`.
-  static let all = """
-    (SELECT * FROM meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND key NOT LIKE '\(CopiedSchema.notePrefix)%')
-    """
+  /// Whether a query finds a row. It may read the processes' `marks`, with the columns `key` and `value`.
+  static func exists(
+    _ query: String, _ values: [RecordValue] = [], on connection: PostgresConnection
+  ) throws(PostgresFailure) -> Bool {
+    var marks =
+      "SELECT * FROM meta WHERE key LIKE '\(CopiedSchema.markPrefix)%' AND key NOT LIKE '\(CopiedSchema.notePrefix)%'"
+    if try connection.checkHeartbeatTable() {
+      marks += " UNION ALL SELECT name COLLATE \"default\", at::text FROM \(PostgresHeartbeats.all(.mark)) AS current"
+    }
+    let statement = PostgresStatement("find_marks", "WITH marks AS (\(marks)) \(query) LIMIT 1")
+    return try PostgresHeartbeats.run(statement, values, on: connection).count > 0
+  }
 
   /// An SQL expression for an earlier time. Times have the same number of digits, so they can be compared as texts.
   static func time(_ age: Duration, before time: String = now) -> String { "(\(time) - \(age.clampedMillis)000)::text" }
@@ -78,15 +90,13 @@ struct PostgresMark: Sendable {
 
   /// Whether any process has left a mark within this time.
   static func isAny(within age: Duration, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
-    try connection.run("SELECT FROM \(all) AS marks WHERE value > \(time(age)) LIMIT 1").count > 0
+    try exists("SELECT FROM marks WHERE value > \(time(age))", on: connection)
   }
-
-  private static let find = PostgresStatement("find_mark", "SELECT FROM meta WHERE key = $1 AND value::int8 >= $2")
 
   /// Whether this mark or a later one is stored.
   func isStored(of process: String, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
-    let parameters = PostgresParameters([.text(CopiedSchema.markPrefix + process), .integer(writtenAt)])
-    return try connection.run(Self.find, parameters).count > 0
+    let values: [RecordValue] = [.text(CopiedSchema.markPrefix + process), .text("\(writtenAt)")]
+    return try Self.exists("SELECT FROM marks WHERE key = $1 AND value >= $2", values, on: connection)
   }
 
   private static let replayed = PostgresStatement(

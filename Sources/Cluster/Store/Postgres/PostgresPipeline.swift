@@ -37,6 +37,23 @@ extension PostgresConnection {
     return value
   }
 
+  /// Runs statements as one transaction, in one round trip.
+  ///
+  /// - Returns: the rows of the last one.
+  func run(together statements: [(PostgresStatement, [RecordValue])]) throws(PostgresFailure) -> PostgresResult {
+    guard PQenterPipelineMode(pointer) == 1 else { throw lost }
+    let result: PostgresResult
+    do throws(PostgresFailure) {
+      for (statement, values) in statements { try post(statement, PostgresParameters(values)) }
+      result = try answer()
+    } catch {
+      if !error.isConnectionLost { try leavePipeline() }
+      throw error
+    }
+    try leavePipeline()
+    return result
+  }
+
   /// Sends a statement without waiting for its answer.
   func post(
     _ statement: PostgresStatement, _ parameters: PostgresParameters = PostgresParameters()

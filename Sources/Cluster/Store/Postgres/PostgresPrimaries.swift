@@ -13,7 +13,8 @@ enum PostgresPrimaries {
     to found: PostgresDatabase.Opened, present: PostgresTimeline?, _ settings: PostgresConfiguration
   ) throws(PostgresFailure) -> PostgresDatabase.Opened? {
     let timeline = found.greeting.timeline
-    guard settings.migrates, timeline != present, case let hosts = found.connection.hosts, hosts.count > 1 else {
+    guard settings.migrates, timeline != present, case let hosts = try PostgresLogin(settings).hosts, hosts.count > 1
+    else {
       return nil
     }
     let isOldPrimary = present.map { !timeline.mayFollow($0) } ?? false

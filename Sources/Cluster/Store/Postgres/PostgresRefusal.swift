@@ -1,4 +1,3 @@
-internal import CPostgres
 internal import Foundation
 
 extension PostgresStore {
@@ -6,37 +5,31 @@ extension PostgresStore {
   /// an invalid address. Other failures may be temporary.
   public static func isRefusedForGood(_ configuration: PostgresConfiguration) async -> Bool {
     await withUnsafeContinuation { continuation in
-      Thread.detachNewThread { continuation.resume(returning: PostgresRefusal.isForGood(configuration)) }
+      Thread.detachNewThread {
+        do throws(PostgresFailure) {
+          _ = try PostgresConnection(configuration)
+          continuation.resume(returning: false)
+        } catch {
+          continuation.resume(returning: error.isRefusedForGood)
+        }
+      }
     }
   }
 }
 
-/// Connects once more with error codes in the messages. libpq does not report them otherwise before a connection
-/// exists.
-private enum PostgresRefusal {
-  static func isForGood(_ configuration: PostgresConfiguration) -> Bool {
-    guard let connection = PQconnectStart(configuration.url) else { return false }
-    defer { PQfinish(connection) }
-    PQsetErrorVerbosity(connection, PQERRORS_VERBOSE)
-    let clock = ContinuousClock()
-    let deadline = clock.now + configuration.connectTimeout
-    // The initial state: https://www.postgresql.org/docs/current/libpq-connect.html#LIBPQ-PQCONNECTSTARTPARAMS
-    var state = PGRES_POLLING_WRITING
-    while PQstatus(connection) != CONNECTION_BAD, state == PGRES_POLLING_READING || state == PGRES_POLLING_WRITING,
-      clock.now < deadline
-    {
-      let events = state == PGRES_POLLING_READING ? POLLIN : POLLOUT
-      var poller = pollfd(fd: PQsocket(connection), events: Int16(events), revents: 0)
-      if poll(&poller, 1, 100) > 0 { state = PQconnectPoll(connection) }
-    }
-    guard PQstatus(connection) == CONNECTION_BAD else { return false }
-    return isForGood(String(cString: PQerrorMessage(connection)))
+/// About a failure to connect.
+extension PostgresFailure {
+  /// Class 28 is for authentication, 3D for the database. libpq's own messages are in English, because the program sets
+  /// no locale.
+  var isRefusedForGood: Bool {
+    state.hasPrefix("28") || state == "3D000"
+      || message.contains(#/no password supplied|certificate|does not support SSL|invalid /#)
   }
 
-  /// - Parameter message: contains the server's SQLSTATE. Class 28 is for authentication, 3D for the database. libpq's
-  ///   own messages are in English, because the program sets no locale.
-  private static func isForGood(_ message: String) -> Bool {
-    message.firstMatch(
-      of: #/\b(28[0-9A-Z]{3}|3D000):|no password supplied|certificate|does not support SSL|invalid /#) != nil
+  /// Also if the server is full, or the database is closed to this role or to all. Not if the server is down, starting or
+  /// a standby, as in a failover. PgBouncer has one code for everything.
+  var isRefusedLogin: Bool {
+    isRefusedForGood || ["53300", "42501", "55000"].contains(state)
+      || state == "08P01" && message.contains(#/authentication failed|no such (user|database)|no more connections/#)
   }
 }

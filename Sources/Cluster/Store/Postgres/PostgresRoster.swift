@@ -95,19 +95,19 @@ final class PostgresRoster: Sendable {
   /// The time of a punctual heartbeat is left out, because it changes all the time.
   private static let beatHash = hash(
     of: "concat_ws(' ', node, address, pid)", seed: "CASE WHEN is_punctual THEN 0 ELSE written END")
-  private static let now = PostgresSchema.micros("statement_timestamp()")
+  private static let nowAndLevel = "\(PostgresHeartbeats.now), (\(FeatureLevel.query))"
   private static let beatSum = PostgresStatement(
-    "beat_sum", "SELECT sum(\(beatHash))::int8, min(written) FILTER (WHERE is_punctual), \(now) FROM \(beats)")
+    "beat_sum", "SELECT sum(\(beatHash))::int8, min(written) FILTER (WHERE is_punctual), \(nowAndLevel) FROM \(beats)")
   private static let allBeats = PostgresStatement(
     "all_beats",
-    "SELECT node, address, pid, written, is_punctual::int4, \(beatHash), \(now) FROM \(beats) ORDER BY node")
+    "SELECT node, address, pid, written, is_punctual::int4, \(beatHash), \(nowAndLevel) FROM \(beats) ORDER BY node")
 
-  /// As `RoomStore.nodes(punctualWithin:)`.
-  func nodes(punctualWithin limit: Duration, from connection: PostgresConnection) throws -> [NodeRecord] {
-    let parameters = PostgresParameters([.integer(Int64(limit.clampedMillis))])
+  /// As `RoomStore.nodes(punctualWithin:)`; nil if the store has the level for `PostgresNodes`.
+  func legacyNodes(punctualWithin limit: Duration, from connection: PostgresConnection) throws -> [NodeRecord]? {
+    let parameters = [RecordValue.integer(limit.clampedMillis)]
     if limit > .zero {
       let known = heartbeats.withLock { $0 }
-      let sum = try connection.run(Self.beatSum, parameters)
+      guard let sum = try connection.runLegacy(Self.beatSum, parameters) else { return nil }
       if sum.int64(0, 0) == known.reduce(0, { $0 &+ $1.hash }) {
         return known.map { beat in
           let age = sum.int64(0, 2) - (beat.isPunctual ? sum.int64(0, 1) : beat.record.writtenAt)
@@ -117,7 +117,7 @@ final class PostgresRoster: Sendable {
         }
       }
     }
-    let result = try connection.run(Self.allBeats, parameters)
+    guard let result = try connection.runLegacy(Self.allBeats, parameters) else { return nil }
     let read = result.rows.map { row in
       Heartbeat(
         record: NodeRecord(

@@ -14,6 +14,7 @@ public final class PostgresStore: RoomStore {
   private let writer: PostgresWriter
   private var sessions: PostgresSessions { writer.sessions }
   private let roster: PostgresRoster
+  private let nodeReader = PostgresNodes()
   private let clock: PostgresClock?
   private let tasks: [Task<Void, Never>]
 
@@ -35,7 +36,10 @@ public final class PostgresStore: RoomStore {
         try PostgresDeadSessions.endStalled(on: connection, settings)
       },
       // After a long outage, running processes must first have found their marks again.
-      sessions.repeating(every: .seconds(86400), after: .seconds(60)) { try PostgresMark.deleteOld(on: $0) },
+      sessions.repeating(every: .seconds(86400), after: .seconds(60)) { connection in
+        try PostgresMark.deleteOld(on: connection)
+        try PostgresHeartbeats.deleteOld(on: connection)
+      },
     ]
   }
 
@@ -114,15 +118,17 @@ public final class PostgresStore: RoomStore {
 
   public func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError) {
     if let failure = writer.failure { throw failure }
-    try await sessions.call(.urgentWrite) { try PostgresWrites.beat(node, address: address, pid: pid, on: $0) }
+    try await sessions.call(.urgentWrite) { try PostgresNodes.beat(node, address: address, pid: pid, on: $0) }
   }
 
   public func nodes(punctualWithin limit: Duration) async throws(StoreError) -> [NodeRecord] {
-    try await sessions.call(.urgentRead) { [roster] in try roster.nodes(punctualWithin: limit, from: $0) }
+    try await sessions.call(.urgentRead) { [roster, nodeReader] in
+      try roster.legacyNodes(punctualWithin: limit, from: $0) ?? nodeReader.nodes(punctualWithin: limit, from: $0)
+    }
   }
 
   public func forget(_ node: NodeID) async throws(StoreError) {
-    try await sessions.call(.urgentWrite) { try PostgresWrites.forget(node, on: $0) }
+    try await sessions.call(.urgentWrite) { try PostgresNodes.forget(node, on: $0) }
   }
 
   // MARK: Rooms

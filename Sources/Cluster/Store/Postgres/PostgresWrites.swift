@@ -44,30 +44,6 @@ enum PostgresWrites {
     _ = try connection.run(release, parameters)
   }
 
-  // MARK: Nodes
-
-  private static let beat = PostgresStatement(
-    "beat",
-    """
-    WITH old AS (DELETE FROM nodes WHERE heartbeat < clock_timestamp() - interval '7 days' AND node <> $1)
-    INSERT INTO nodes (node, address, pid, heartbeat) VALUES ($1, $2, $3, clock_timestamp())
-    ON CONFLICT (node) DO UPDATE SET address = excluded.address, pid = excluded.pid, heartbeat = excluded.heartbeat
-    """)
-
-  static func beat(_ node: NodeID, address: String, pid: Int32, on connection: PostgresConnection) throws {
-    var parameters = PostgresParameters()
-    parameters.add(node.name)
-    parameters.add(address)
-    parameters.add(pid)
-    _ = try connection.run(beat, parameters)
-  }
-
-  private static let forget = PostgresStatement("forget", "DELETE FROM nodes WHERE node = $1")
-
-  static func forget(_ node: NodeID, on connection: PostgresConnection) throws {
-    _ = try connection.run(forget, PostgresParameters([.text(node.name)]))
-  }
-
   // MARK: Rooms
 
   /// The result of a fenced statement for one room: whether the epoch is present, and the room.
@@ -327,7 +303,10 @@ enum PostgresWrites {
   // MARK: Health
 
   private static let touchProbe = PostgresStatement(
-    "touch_probe", "UPDATE meta SET value = (value::int8 + 1)::text WHERE key = 'probe'")
+    "touch_probe",
+    "UPDATE meta SET value = (value::int8 + 1)::text WHERE key = 'probe' RETURNING (\(FeatureLevel.query))")
 
-  static func writeProbe(on connection: PostgresConnection) throws { _ = try connection.run(touchProbe) }
+  static func writeProbe(on connection: PostgresConnection) throws {
+    if try connection.runLegacy(touchProbe) == nil { try PostgresHeartbeats.touch(note: "probe", on: connection) }
+  }
 }

@@ -3,9 +3,12 @@ package import RoomCore
 package import Store
 
 extension ProcessService: ProcessStatsStore {
+  private var postgres: PostgresStore? { directory.store as? PostgresStore }
+
   /// Replaces the stats of this process, or of an earlier one with its name.
   package func write(stats text: String, of node: NodeID, named name: String) async throws {
     let now = directory.now()
+    if try await postgres?.write(ProcessStats(node: node, writtenAt: now, text: text), named: name) == true { return }
     try await directory.store.writeDisposable { records in
       try records.run(
         """
@@ -18,11 +21,13 @@ extension ProcessService: ProcessStatsStore {
   }
 
   package func stats() async throws -> [ProcessStats] {
-    try await directory.store.readWithOneStatement { records in
-      try records.run("SELECT node, written_at, figures FROM processes ORDER BY name").map { row in
-        try ProcessStats(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"])
+    let rows: [(String, ProcessStats)] = try await directory.store.readWithOneStatement { records in
+      try records.run("SELECT name, node, written_at, figures FROM processes").map { row in
+        try (row["name"], ProcessStats(node: NodeID(row["node"]), writtenAt: row["written_at"], text: row["figures"]))
       }
     }
+    let newer = try await postgres?.processStats() ?? [:]
+    return newer.merging(rows) { newer, _ in newer }.sorted { $0.key < $1.key }.map(\.value)
   }
 
   /// Deletes what processes wrote that have not run for a day.

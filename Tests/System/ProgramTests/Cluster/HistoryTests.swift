@@ -80,6 +80,7 @@ struct HistoryTests {
       DELETE FROM journal WHERE first > \(last) AND room = (SELECT id FROM rooms WHERE name = '\(room)');
       DELETE FROM meta WHERE key LIKE 'mark %' OR key LIKE 'slots %';
       DELETE FROM nodes;
+      DELETE FROM heartbeats;
       -- Claims may be lost as well.
       UPDATE slots SET epoch = 0, owner = NULL;
       UPDATE meta SET value = '0' WHERE key = 'timeline';

@@ -1,0 +1,60 @@
+internal import Dispatch
+internal import Foundation
+internal import RoomCore
+internal import Synchronization
+
+/// Looks up the store's host names. `getaddrinfo` cannot be cancelled, so it runs on a thread of its own, one for each name.
+final class PostgresResolver: Sendable {
+  typealias Addresses = Result<[String], PostgresFailure>
+
+  private struct Name {
+    var lookup: (done: DispatchGroup, startedAt: DispatchTime)?
+    var last: Addresses?
+  }
+
+  private let names = Mutex<[String: Name]>([:])
+  private let lookUp: @Sendable (String) -> Addresses
+
+  init(lookUp: @escaping @Sendable (String) -> Addresses = PostgresResolver.systemLookUp) { self.lookUp = lookUp }
+
+  /// - Parameter timeout: from the start of the lookup, which callers share.
+  /// - Returns: after the timeout, the previous lookup's result; nil if there is none.
+  func addresses(of name: String, timeout: Duration) throws(PostgresFailure) -> [String]? {
+    let lookup = names.withLock { names in
+      let lookup = names[name]?.lookup ?? (done: start(name), startedAt: .now())
+      names[name, default: Name()].lookup = lookup
+      return lookup
+    }
+    _ = lookup.done.wait(timeout: lookup.startedAt + .milliseconds(Int(timeout.clampedMillis)))
+    return try names.withLock { $0[name]?.last }?.get()
+  }
+
+  private func start(_ name: String) -> DispatchGroup {
+    let done = DispatchGroup()
+    done.enter()
+    Thread.detachNewThread { [self] in
+      let result = lookUp(name)
+      names.withLock { $0[name] = Name(last: result) }
+      done.leave()
+    }
+    return done
+  }
+
+  private static func systemLookUp(_ name: String) -> Addresses {
+    var hints = addrinfo()
+    hints.ai_protocol = Int32(IPPROTO_TCP)
+    var list: UnsafeMutablePointer<addrinfo>?
+    let code = getaddrinfo(name, nil, &hints, &list)
+    guard code == 0, let list else {
+      return .failure(
+        .lost("could not translate host name \"\(name)\" to address: \(String(cString: gai_strerror(code)))"))
+    }
+    defer { freeaddrinfo(list) }
+    return .success(
+      sequence(first: list.pointee) { $0.ai_next?.pointee }.compactMap { entry in
+        var text = [CChar](repeating: 0, count: Int(NI_MAXHOST))
+        let code = getnameinfo(entry.ai_addr, entry.ai_addrlen, &text, socklen_t(text.count), nil, 0, NI_NUMERICHOST)
+        return code == 0 ? String(validating: text.prefix { $0 != 0 }, as: UTF8.self) : nil
+      })
+  }
+}
