@@ -1,18 +1,16 @@
 """nginx and HAProxy in front of the server, with the examples in cluster/."""
 
 import asyncio
-import contextlib
 import json
 import pathlib
-import re
-import shutil
 import ssl
 import tempfile
 
+import affinity
 from clients import LIMIT_SECONDS, connect, report, rooms
-from server import HOST, ROOT, NotReady, call, expect, free_port, listening, serving
+from server import HOST, call, expect, serving
 
-from blackbox.credentials import make_certificate
+from blackbox.balancers import EXAMPLES, balancer
 
 ROUNDS = 20
 STARTS = 20
@@ -22,17 +20,15 @@ def run(options, _):
     passed = True
     with tempfile.TemporaryDirectory(prefix="stonepot-conformance-") as folder:
         folder = pathlib.Path(folder)
-        certificate, key = make_certificate(folder)
-        both = folder / "both.pem"
-        both.write_text(pathlib.Path(certificate).read_text() + pathlib.Path(key).read_text())
-        trusting = ssl.create_default_context(cafile=certificate)
-        for proxying, name in ((nginx, "nginx"), (haproxy, "HAProxy")):
+        for name in EXAMPLES:
             # The options that the examples recommend.
             with serving(options.server, "--trusted-proxies", HOST, "--address-rooms", str(STARTS)) as port, \
-                    proxying(folder, port, certificate, key, both) as own_port:
+                    balancer(name, folder, [port]) as (own_port, certificate):
+                trusting = ssl.create_default_context(cafile=certificate)
                 for check in (rooms, behind_requests, forwarded, addresses):
                     passed &= report(f"{name}: {check.__doc__}", lambda: asyncio.run(asyncio.wait_for(
                         check(f"wss://{HOST}:{own_port}", trusting), LIMIT_SECONDS * 3)))
+            passed &= report(f"{name}: {affinity.check.__doc__}", lambda: affinity.check(name, folder))
     return passed
 
 
@@ -83,49 +79,3 @@ async def fetch(origin, path, status, *options):
         origin.replace("wss", "https") + path])
     expect(answer.stdout.endswith(f"\n{status}"), f"{path} is not answered with {status}: {answer.stdout}{answer.stderr}")
     return answer.stdout.rpartition("\n")[0]
-
-
-@contextlib.contextmanager
-def nginx(folder, port, certificate, key, _):
-    own_port = free_port()
-    example(folder, "nginx.conf", {
-        "listen 443 ssl": f"listen {HOST}:{own_port} ssl", "127.0.0.1:1999": f"{HOST}:{port}",
-        "/etc/stonepot/tls/fullchain.pem": certificate, "/etc/stonepot/tls/privkey.pem": key})
-    # The settings around it in Debian's nginx.conf, with folders of this run.
-    paths = "".join(f"{kind}_temp_path {folder}/{kind}; " for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-    # Started by root, its workers run as another user, and keep large bodies there.
-    folder.chmod(0o711)
-    (folder / "all.conf").write_text(
-        f"daemon off; pid {folder}/nginx.pid; error_log stderr warn; events {{}} "
-        f"http {{ access_log off; {paths} include {folder}/nginx.conf; }}")
-    with proxy(folder, own_port, "nginx", "-p", folder, "-c", folder / "all.conf"):
-        yield own_port
-
-
-@contextlib.contextmanager
-def haproxy(folder, port, _, __, both):
-    own_port = free_port()
-    example(folder, "haproxy.cfg", {
-        "bind :443": f"bind {HOST}:{own_port}", "127.0.0.1:1999": f"{HOST}:{port}",
-        "/etc/stonepot/tls/haproxy.pem": str(both)})
-    with proxy(folder, own_port, "haproxy", "-db", "-f", folder / "haproxy.cfg"):
-        yield own_port
-
-
-def example(folder, name, changes):
-    """Copies an example and replaces its addresses and files by those of this run."""
-    text = (ROOT / "cluster" / name).read_text()
-    head, rest = re.match(r"((?:#[^\n]*\n)*)(.*)", text, re.DOTALL).groups()
-    for old, new in changes.items():
-        if old not in rest:
-            raise NotReady(f"cluster/{name} does not have {old!r}")
-        rest = rest.replace(old, new)
-    (folder / name).write_text(head + rest)
-
-
-def proxy(folder, port, program, *arguments):
-    # Debian installs both in folders that are only in root's PATH.
-    path = shutil.which(program, path="/usr/sbin:/usr/local/sbin:/usr/bin:/usr/local/bin")
-    if path is None:
-        raise NotReady(f"{program} is missing: Debian has it as {program}")
-    return listening([path, *arguments], port, folder / f"{program}.log")

@@ -5,12 +5,13 @@ an even spread, their capacity is N times the single process's time for an order
 uses at rest is subtracted. The busiest says little: the samples are small, and one gateway creates all restaurants.
 """
 
+import contextlib
 import subprocess
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from blackbox import proc
+from blackbox import balancers, proc
 from blackbox.client import Json
 
 from . import clusters, deployment, servers
@@ -35,10 +36,25 @@ def utilization(cluster: clusters.Cluster) -> Callable[[], tuple[list[float], fl
     return read
 
 
-def measure(count: int, store: str | None, scratch: Path, load: list[str], seconds: float) -> tuple[Json, Point]:
+@contextlib.contextmanager
+def behind(balancer: str | None, cluster: clusters.Cluster) -> Iterator[list[str]]:
+    """Yields the driver's options that lead through a load balancer, if there is one."""
+    if balancer is None:
+        yield []
+        return
+    with balancers.balancer(balancer, cluster.scratch, cluster.ports, max_connections=2000) as (port, certificate):
+        yield [f"--url=https://{servers.HOST}:{port}", f"--authority={certificate}"]
+
+
+def measure(
+    count: int, store: str | None, scratch: Path, load: list[str], seconds: float, balancer: str | None
+) -> tuple[Json, Point]:
     """Returns the driver's report, and milliseconds for an order."""
     variables = deployment.variables(scratch)
-    with clusters.running(scratch, count, store, gateways=count, node_command="node", variables=variables) as cluster:
+    with (
+        clusters.running(scratch, count, store, gateways=count, node_command="node", variables=variables) as cluster,
+        behind(balancer, cluster) as flags,
+    ):
         parameters = {
             "ordersPerSecond": ORDERS_PER_SECOND * count,
             "restaurants": RESTAURANTS * count,
@@ -49,9 +65,9 @@ def measure(count: int, store: str | None, scratch: Path, load: list[str], secon
         at_rest = utilization(cluster)
         time.sleep(seconds / 4)
         idle, _ = at_rest()
-        deployment.drive_orders(load, cluster, parameters | {"measuredSeconds": seconds / 8})
+        deployment.drive_orders(load, cluster, parameters | {"measuredSeconds": seconds / 8}, *flags)
         under_load = utilization(cluster)
-        report = deployment.drive_orders(load, cluster, parameters | {"measuredSeconds": seconds})
+        report = deployment.drive_orders(load, cluster, parameters | {"measuredSeconds": seconds}, *flags)
         busy, elapsed = under_load()
     rate = max(report["orders"]["served"], 1) / count / elapsed
     millis = [(total - rest) / rate * 1000 for total, rest in zip(busy, idle, strict=True)]

@@ -52,6 +52,8 @@ class Bench:
     is_quick: bool = False
     # The store of the nodes; None if they share a SQLite file.
     postgres: typing.Optional[clusters.Postgres] = None
+    # The example in cluster/ through which `capacity` is measured.
+    balancer: str | None = None
     files: dict = dataclasses.field(default_factory=dict)
 
     def settings(self, **changes):
@@ -286,7 +288,7 @@ class Nodes(Curve):
 
 class Capacity(Curve):
     about = (f"as many nodes as gateways, with {capacity.ORDERS_PER_SECOND} whole orders a second and {capacity.RESTAURANTS} restaurants"
-             " for each. An order's guests are at different gateways. The cost at rest is subtracted, and the first gateway creates"
+             " for each. Without a balancer an order's guests are at different gateways. The cost at rest is subtracted, and the first gateway creates"
              " all restaurants. The processes share caches, so each is slower than on a machine of its own")
     columns = [Column("processes", "nodes, and gateways", is_given=True), *(
         Column(kind + key, f"{name} {kind}, ms/order") for kind in capacity.KINDS for key, name in (("Mean", "mean"), ("Max", "busiest")))]
@@ -297,7 +299,8 @@ class Capacity(Curve):
     def measure(self, bench, point):
         store = bench.postgres.new_database() if bench.postgres else None
         with bench.run_folder() as folder, contextlib.chdir(servers.ROOT):
-            return capacity.measure(point["processes"], store, pathlib.Path(folder), shlex.split(bench.load), 5 * bench.seconds)
+            return capacity.measure(
+                point["processes"], store, pathlib.Path(folder), shlex.split(bench.load), 5 * bench.seconds, bench.balancer)
 
     def judge(self, points):
         return capacity.judge(points)

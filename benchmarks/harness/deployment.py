@@ -122,9 +122,10 @@ def cluster(
 
 
 def drive_orders(load: list[str], target: clusters.Cluster, parameters: Mapping[str, object], *flags: str) -> Json:
-    """Runs `stonepot load orders` once. Returns its report."""
+    """Runs `stonepot load orders` once, by default at all gateways. Returns its report."""
     command = [*load, "orders", *flags, "--api-key-file", str(target.scratch / "secrets/admin")]
-    command += [f"--url=http://{servers.HOST}:{port}" for port in target.ports]
+    if not any(flag.startswith("--url=") for flag in flags):
+        command += [f"--url=http://{servers.HOST}:{port}" for port in target.ports]
     usual = {"desksPerRestaurant": 1, "tableShare": 0, "patienceSeconds": 90}
     command += [f"--set={name}={json.dumps(value)}" for name, value in {**usual, **parameters}.items()]
     report: Json

@@ -92,7 +92,7 @@ ingress:
   host: ""
   className: ""
   tlsSecretName: ""
-  # For ingress-nginx. What other controllers need is in docs/operate/proxy.md.
+  # For ingress-nginx. docs/operate/proxy.md has those that keep a restaurant at one gateway, and what other controllers need.
   annotations:
     nginx.ingress.kubernetes.io/proxy-body-size: 8m
     nginx.ingress.kubernetes.io/proxy-buffering: "off"

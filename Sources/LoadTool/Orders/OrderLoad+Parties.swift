@@ -135,13 +135,14 @@ extension OrderLoad {
   private func enter(_ party: Party, as index: Int, _ way: [String: String]) async throws -> OrderGuest {
     let body = way.merging(["guest": party.browsers[index]]) { $1 }
     let gateway = party.number / restaurants.count + party.place + index
+    let affinity = "affinity=\(party.restaurant.tenant)"
     let seat: GuestSeat = try await timed(.enter) {
       try ofParties.send(
-        WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway, until: .distantFuture,
+        WebRequest("POST", "/v1/guests?\(affinity)", bearer: nil, json: body), via: gateway, until: .distantFuture,
         failsIfShed: index == 0 && !scenario.fillsFirst)
     }.decoded()
     guard !ofParties.isClosed else { throw OrderFailure.gaveUp("entering room \(seat.sessionId)") }
-    let guest = OrderGuest(seat, gateway: gateway, gateways: ofParties, board: board)
+    let guest = OrderGuest(seat, affinity: affinity, gateway: gateway, gateways: ofParties, board: board)
     guests[party.number, default: []].append(guest)
     return guest
   }
@@ -156,7 +157,8 @@ extension OrderLoad {
     let body = Subscription(
       endpoint: subscriber.endpoint, keys: receiver.pushKeys, participantId: guest.seat.participantId)
     _ = try await send(
-      WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body), via: guest.gateway
+      WebRequest("PUT", "/v1/rooms/\(room)/notices?\(guest.affinity)", bearer: guest.token, json: body),
+      via: guest.gateway
     ).get()
     board.history.carts[room]?.subscribers.append(subscriber.name)
   }

@@ -45,6 +45,8 @@ export class Connection {
   #socket;
   #attempts = 0;
   #closings = 0;
+  /** Whether the last socket did not open, or was told to try again later. */
+  #hasFailed = false;
   /** Whether an answer is expected, and its deadline is running. */
   #isAsked = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -136,13 +138,18 @@ export class Connection {
     }
     const protocols = [door.protocol ?? "stonepot.v2"];
     if (door.token) protocols.push("bearer." + door.token);
-    const socket = new this.#WebSocket(door.url, protocols);
+    const url = new URL(door.url);
+    // With this key a load balancer would choose the same gateway again.
+    if (this.#hasFailed && url.searchParams.has("affinity")) url.searchParams.delete("affinity");
+    this.#hasFailed = true;
+    const socket = new this.#WebSocket(url, protocols);
     this.#socket = socket;
     let hasOpened = false;
     this.#expect(times.opening);
     socket.addEventListener("open", () => {
       if (isPast()) return;
       hasOpened = true;
+      this.#hasFailed = false;
       this.#listen();
       this.#become("online");
     });
@@ -160,6 +167,7 @@ export class Connection {
         const message = `the server closed the connection with ${code}`;
         return this.#become("refused", { code: "closed", message, closeCode: code });
       }
+      if (code === 1013) this.#hasFailed = true;
       if (hasOpened) return this.#comeBack();
       // Browsers do not report why a WebSocket was refused.
       const answer = await reason(door);

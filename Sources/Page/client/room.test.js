@@ -226,3 +226,22 @@ Deno.test("in open mode a request names its participant, also beside another que
   equal((await send("/menu/search?q=dal")).dishIds, ["dal"]);
   host.close();
 });
+
+Deno.test("after a failed connection the key for load balancers is left out", async () => {
+  await using server = await Server.start();
+  /** @type {(string | null)[]} */
+  const keys = [];
+  class FailsFirst extends WebSocket {
+    /** @param {string | URL} url @param {string | string[]} [protocols] */
+    constructor(url, protocols) {
+      keys.push(new URL(url).searchParams.get("affinity"));
+      super(keys.length === 1 ? new URL("/nowhere", url) : url, protocols);
+    }
+  }
+  const participant = { id: "asha", name: "Asha" };
+  const options = { participant, storage: null, WebSocket: /** @type {typeof WebSocket} */ (FailsFirst) };
+  const room = new Room(`${server.url("affinity")}?affinity=test`, options);
+  await room.join({ tenantId: "test", circleId: "test" });
+  room.close();
+  equal(keys, ["test", null]);
+});

@@ -91,6 +91,19 @@ export async function request(path, options, patience = 45_000) {
 }
 
 /**
+ * Adds the key by which a load balancer keeps a restaurant at one gateway, unless the path names the restaurant anyway.
+ * A deployment's only restaurant has none, and uses all gateways.
+ *
+ * @param {string} path
+ * @param {string} [page] The page's own path.
+ */
+export function withAffinity(path, page = globalThis.location?.pathname) {
+  const tenant = page?.match(/^\/at\/([^/]+)/)?.[1];
+  if (!tenant || /^\/v1\/(restaurants|tenants)\//.test(path)) return path;
+  return `${path}${path.includes("?") ? "&" : "?"}affinity=${tenant}`;
+}
+
+/**
  * Sends a request.
  *
  * @param {string} path
@@ -100,5 +113,6 @@ export async function request(path, options, patience = 45_000) {
  */
 export function call(path, body, token, method = body ? "POST" : "GET") {
   const headers = new Headers(token ? { authorization: `Bearer ${token}` } : {});
-  return request(path, { method, headers, body: body instanceof Blob ? body : body && JSON.stringify(body) });
+  const sent = body instanceof Blob ? body : body && JSON.stringify(body);
+  return request(withAffinity(path), { method, headers, body: sent });
 }

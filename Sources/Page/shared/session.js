@@ -4,7 +4,7 @@ import { DietaryNote } from "./dietary.js";
 import { itemOf } from "./dishes.js";
 import { pending } from "./dom.js";
 import { introduce, ofRoom, ownName, tableOf, token } from "./entry.js";
-import { reason, Refused } from "./http.js";
+import { reason, Refused, withAffinity } from "./http.js";
 import { region } from "./region.js";
 import { hush, say } from "./sheet.js";
 import { words } from "./text.js";
@@ -68,7 +68,7 @@ export class Session {
     /** @type {{ id: string, name?: string }} */
     this.me = { id: entry.participantId, name: ownName() };
     const url = new URL(entry.roomUrl, location.href);
-    url.search = "";
+    url.search = withAffinity("");
     this.room = new PageRoom(url, { participant: this.me, token: () => token(entry) });
     this.dietaryNote = new DietaryNote(restaurant.tenant, this.room, entry);
     pending(this.#hear());

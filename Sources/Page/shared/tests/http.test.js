@@ -1,5 +1,5 @@
 import hindi from "../../words/hi.js";
-import { reason, Refused, request, Unanswered } from "../http.js";
+import { reason, Refused, request, Unanswered, withAffinity } from "../http.js";
 import { words } from "../text.js";
 import { same } from "./testing.js";
 
@@ -48,4 +48,11 @@ Deno.test("a proxy's page and a request that hangs are explained, too", async ()
   } finally {
     globalThis.fetch = real;
   }
+});
+
+Deno.test("a request names its restaurant for load balancers, unless that is the only one", () => {
+  same(withAffinity("/v1/guests", "/at/inn/"), "/v1/guests?affinity=inn");
+  same(withAffinity("/v1/rooms/r/bill?a=b", "/at/inn/order/r"), "/v1/rooms/r/bill?a=b&affinity=inn");
+  same(withAffinity("/v1/restaurants/inn/times", "/at/inn/"), "/v1/restaurants/inn/times");
+  same(withAffinity("/v1/guests", "/order/r"), "/v1/guests");
 });
