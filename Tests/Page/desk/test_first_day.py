@@ -76,7 +76,7 @@ def test_a_tables_code_outlives_a_limit(server, person):
     asha = person("Asha")
     asha.expects(429)
     page = asha.page
-    page.route("**/v1/guests", lambda route: route.fulfill(status=429, json={"code": "rate_limited"}), times=1)
+    page.route("**/v1/guests*", lambda route: route.fulfill(status=429, json={"code": "rate_limited"}), times=1)
     page.goto(server.ask("PUT", "/v1/tenants/~sample/tables/7")["url"])
     expect(page.get_by_role("alert").filter(has_text="Wait a moment")).to_be_in_viewport()
     page.reload()
