@@ -102,9 +102,10 @@ conformance: setup-conformance build ## the protocols, with third-party clients
 	PATH='$(TOOLS)/kubernetes/bin:$(TOOLS)/k6/bin':"$$PATH" Tests/Conformance/run $(PARTS)
 fuzz: setup ## the parsers; SECONDS=60 for each of TARGETS=
 	SECONDS_PER_TARGET='$(or $(SECONDS),60)' Tests/Fuzzing/run $(TARGETS)
-simulate: setup ## clusters in virtual time; SEEDS=100, FIRST=1, TRACE=1
+simulate: setup ## clusters in virtual time; SEEDS=100, FIRST=1, TRACE=1; then membership alone with NODES=100, MINUTES=2
 	.ci/build debug simulate
 	'$(DEBUG)/simulate' --seeds $(or $(SEEDS),100) --first $(or $(FIRST),1) $(if $(TRACE),--trace)
+	$(if $(TRACE),,'$(DEBUG)/simulate' --nodes $(or $(NODES),100) --minutes $(or $(MINUTES),2) --first $(or $(FIRST),1))
 simulate-mutants: setup ## the same with planted bugs, each of which must be found
 	.ci/build debug simulate
 	'$(DEBUG)/simulate' --mutants | xargs -n 1 '$(DEBUG)/simulate' --mutant

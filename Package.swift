@@ -258,6 +258,10 @@ let testSupport: [Target] = [
   .target(name: "TestSupport", dependencies: ["Processes"], swiftSettings: settings),
   // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
   .target(name: "TestProcess"),
+  // Membership and ownership alone in virtual time, with up to hundreds of nodes.
+  .target(
+    name: "MembershipSimulation", dependencies: ["Membership", "RoomCore", "TestSupport", heap, collections],
+    swiftSettings: optimized),
   // The contract tests for stores, and a store that fails on demand.
   .target(
     name: "StoreTesting",
@@ -272,7 +276,8 @@ let clusterTests: [Target] = [
     name: "JSONTextTests", dependencies: ["JSONText", "TestSupport", "TestProcess"], swiftSettings: settings),
   .testTarget(name: "RoomCoreTests", dependencies: ["RoomCore", "JSONText", "TestSupport"], swiftSettings: settings),
   .testTarget(
-    name: "MembershipTests", dependencies: ["Membership", "RoomCore", "TestSupport", heap], swiftSettings: settings),
+    name: "MembershipTests", dependencies: ["Membership", "MembershipSimulation", "RoomCore", "TestSupport"],
+    swiftSettings: settings),
   .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
   .testTarget(
     name: "OutgoingTests",
@@ -409,7 +414,7 @@ let systemTests: [Target] = [
     name: "simulate",
     dependencies: [
       "RestaurantAPI", "Orders", "Gateway", "Link", "Rooms", "Wire", "Store", "Ordering", "Membership", "RoomCore",
-      "TestSupport", logging, heap,
+      "MembershipSimulation", "TestSupport", logging, heap,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOWebSocket", package: "swift-nio"),
     ],

@@ -115,6 +115,10 @@ Cluster:
     slots that this node owns; all nodes together have 1024
   slots_unreachable: >-
     slots without an owner that this process reaches
+  slots_wait_seconds: >-
+    for how long this node has been unable to claim or hand off slots; from 5 s on the log has the cause
+  gossip_sent_total gossip_round_trip_seconds: >-
+    about 10 messages a second at rest; how long members take to respond. Above 0.04, failures are detected later
   peer_tunnels: >-
     nodes that this process only reaches through another node
   foreign_peers: >-

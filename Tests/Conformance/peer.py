@@ -114,7 +114,7 @@ async def placement(gateway):
     nodes = {member.node: member for member in gateway.members.values() if member.kind == NODE}
     weights = {member.name: member.weight for member in nodes.values()}
     expect(sorted(weights.values()) == [100, 200], weights)
-    wanted = [placed(slot, weights) for slot in range(SLOTS)]
+    wanted = placed(weights)
     expect(len(set(wanted)) == 2, f"placement gives all slots to {wanted[0]}")
 
     def differing():

@@ -3,6 +3,7 @@
 import asyncio
 import collections
 import contextlib
+import fractions
 import hashlib
 import hmac
 import json
@@ -159,13 +160,16 @@ def distance(name, slot):
     return (1 << 38) - logarithm(max(1, xxh64(content)))
 
 
-def placed(slot, weights):
-    """The name of the node that should own the slot."""
-    best, *others = sorted(weights)
-    for name in others:
-        if distance(name, slot) * weights[best] < distance(best, slot) * weights[name]:
-            best = name
-    return best
+def placed(weights):
+    """For each slot, the name of the node that should own it."""
+    capacity = {name: -(-103 * SLOTS * weight // (100 * sum(weights.values()))) for name, weight in weights.items()}
+    owners = [None] * SLOTS
+    pairs = ((fractions.Fraction(distance(name, slot), weights[name]), name, slot) for name in weights for slot in range(SLOTS))
+    for _, name, slot in sorted(pairs):
+        if owners[slot] is None and capacity[name]:
+            owners[slot] = name
+            capacity[name] -= 1
+    return owners
 
 
 # Gossip

@@ -51,7 +51,12 @@ struct Driven {
   var supersededBy: NodeID?
 
   /// A member that knows the given others and has just probed one of them.
-  init(knowing others: [MemberRecord], deadlines: Deadlines = Deadlines(), incarnation: UInt64 = 1) {
+  init(
+    knowing others: [MemberRecord], deadlines: Deadlines = Deadlines(), incarnation: UInt64 = 1,
+    isConnected: Bool = true
+  ) {
+    var deadlines = deadlines
+    if isConnected { deadlines.connectGrace = .zero }
     swim = Swim(own: Scene.member("a"), incarnation: incarnation, seeds: [], deadlines: deadlines, seed: 1)
     take(swim.start(now: now))
     for other in others { hear(.gossip, from: other) }
@@ -65,7 +70,7 @@ struct Driven {
       case .send(let message, let address, _): sent.append((message.body, message.members, address.host))
       case .changed(let record, _): changes.append("\(record.node) \(record.status)")
       case .superseded(let by): supersededBy = by.node
-      case .ownershipChanged: break
+      case .ownershipChanged, .dial: break
       }
     }
   }

@@ -40,6 +40,8 @@ final class ModelStore: @unchecked Sendable {
   let scheduler: Scheduler
   var weather = Weather()
   var mutant: Mutant?
+  private(set) var history = "simulated"
+  var featureLevel = FeatureLevel.current
   private(set) var slots = Slot.all.map { SlotRecord(slot: $0, epoch: .zero, owner: nil) }
   private(set) var rooms: [RoomID: Room] = [:]
   var crashes: [RoomCrash] = []
@@ -65,9 +67,15 @@ final class ModelStore: @unchecked Sendable {
   /// A backup, with the same history. Nobody checks its rules.
   func copy() -> ModelStore {
     let copy = ModelStore(seed: chance.next(), scheduler: scheduler)
-    (copy.slots, copy.rooms, copy.heartbeats) = (slots, rooms, heartbeats)
+    (copy.slots, copy.rooms, copy.heartbeats, copy.history) = (slots, rooms, heartbeats, history)
     copy.original = mutant == .copyPassesAsLive ? self : original
     return copy
+  }
+
+  /// A failover to a standby that lacks the latest commits.
+  func rollBack(to standby: ModelStore) {
+    (slots, rooms, heartbeats, writers) = (standby.slots, standby.rooms, standby.heartbeats, [:])
+    history += "-promoted"
   }
 
   func delay(for life: Life) -> Int64 {
@@ -239,7 +247,9 @@ final class ModelStore: @unchecked Sendable {
 /// The store as one process reaches it. Sent requests arrive even if the process ends. Answers wait while it is paused.
 final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
   // Unchecked, because only the scheduler's thread uses it.
-  let identity = StoreIdentity(cluster: "simulation", history: "simulated")
+  var identity: StoreIdentity { StoreIdentity(cluster: "simulation", history: history) }
+  var historyChanged: (String) -> Void = { _ in }
+  private var history: String
   private let store: ModelStore
   private let life: Life
   private let node: NodeID
@@ -251,9 +261,25 @@ final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
     self.store = store
     self.node = node
     self.life = life
+    history = store.history
   }
 
-  var statistics: StoreStatistics { StoreStatistics() }
+  var statistics: StoreStatistics {
+    var statistics = StoreStatistics()
+    statistics.featureLevel = store.featureLevel.rawValue
+    return statistics
+  }
+
+  /// A request to the old primary fails, and the process learns the new history when it connects again.
+  private func hasFailedOver(since known: String) -> Bool {
+    guard known != store.history else { return false }
+    scheduler.onLoop(of: life) { [self] in
+      guard history != store.history else { return }
+      history = store.history
+      historyChanged(history)
+    }
+    return true
+  }
 
   private var scheduler: Scheduler { store.scheduler }
   private var isSilenced: Bool { store.weather.silenced.contains(life.name) }
@@ -270,7 +296,8 @@ final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
       (continuation: UnsafeContinuation<Boxed<Result<Answer, StoreError>>, Never>) in
       let fails = isCutOff || store.happens(store.weather.failurePercent)
       let (there, back) = (store.delay(for: life), store.delay(for: life))
-      scheduler.after(fails ? timeout : there) { [self] in
+      scheduler.after(fails ? timeout : there) { [self, history] in
+        let fails = fails || hasFailedOver(since: history)
         let answer: Result<Answer, StoreError>
         let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
         if fails {
@@ -297,7 +324,8 @@ final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
     let fails = isCutOff || !hasWriter || store.happens(store.weather.failurePercent)
     arrivesAt = max(arrivesAt, scheduler.now + (fails ? timeout : store.delay(for: life)))
     if store.mutant == .ackBeforeCommit { commit.lane.post { completion(.committed) } }
-    scheduler.after(arrivesAt - scheduler.now) { [self] in
+    scheduler.after(arrivesAt - scheduler.now) { [self, history] in
+      let fails = fails || hasFailedOver(since: history)
       let isLost = !fails && (isCutOff || store.happens(store.weather.lostAnswerPercent))
       let outcome: CommitOutcome =
         if fails {
@@ -339,7 +367,8 @@ final class StoreClient: RoomStore, CrashStore, @unchecked Sendable {
   }
 
   func slots() async throws(StoreError) -> [SlotRecord] {
-    try await ask { [store] () throws(StoreError) in store.slots }
+    if store.mutant == .gossipOnlyRouting, VirtualCluster.gatewayNames.contains(life.name) { return [] }
+    return try await ask { [store] () throws(StoreError) in store.slots }
   }
 
   func beat(_ node: NodeID, address: String, pid: Int32) async throws(StoreError) {

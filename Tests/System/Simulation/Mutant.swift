@@ -30,6 +30,10 @@ enum Mutant: String, CaseIterable {
   case leakedSessions = "leaked-sessions"
   /// A node does not read the crashes of rooms again when it claims slots.
   case crashesReadOnce = "crashes-read-once"
+  /// A gateway learns the owners of slots from gossip alone.
+  case gossipOnlyRouting = "gossip-only-routing"
+  /// All members probe each suspect, without a budget and with fixed timeouts. It is looked for in `ScaleScenario`.
+  case unboundedGossip = "unbounded-gossip"
 
   /// The number of seeds within which the bug must be found.
   var bound: Int { 20 }
@@ -37,7 +41,8 @@ enum Mutant: String, CaseIterable {
   /// Whether the bug breaks safety or liveness.
   var breaks: Violation.Kind {
     switch self {
-    case .noReplay, .deafSessions, .heartbeatWithoutWriter, .leakedSessions: .liveness
+    case .noReplay, .deafSessions, .heartbeatWithoutWriter, .leakedSessions, .gossipOnlyRouting, .unboundedGossip:
+      .liveness
     default: .safety
     }
   }

@@ -21,6 +21,8 @@ final class Scheduler: @unchecked Sendable {
     let order: Int
     let life: Life?
     let work: () -> Void
+    /// Whether it has waited for its process's processor.
+    let isPaid: Bool
 
     static func < (left: Entry, right: Entry) -> Bool { (left.time, left.order) < (right.time, right.order) }
     static func == (left: Entry, right: Entry) -> Bool { left.order == right.order }
@@ -69,10 +71,10 @@ final class Scheduler: @unchecked Sendable {
     add(at: now + Int64(chance.below(30_000)), life) { job.runSynchronously(on: Pool.executor) }
   }
 
-  private func add(at time: Int64, _ life: Life?, _ work: @escaping () -> Void) {
+  private func add(at time: Int64, _ life: Life?, isPaid: Bool = false, _ work: @escaping () -> Void) {
     assertOnThread()
     added += 1
-    entries.insert(Entry(time: time, order: added, life: life, work: work))
+    entries.insert(Entry(time: time, order: added, life: life, work: work, isPaid: isPaid))
   }
 
   // MARK: - Running
@@ -83,6 +85,11 @@ final class Scheduler: @unchecked Sendable {
     while let next = entries.min, next.time <= end, !isOver() {
       _ = entries.popMin()
       now = max(now, next.time)
+      if let life = next.life, !next.isPaid, life.stepCost > 0 || life.processorBusyUntil >= now {
+        life.processorBusyUntil = max(now, life.processorBusyUntil) + life.stepCost
+        add(at: life.processorBusyUntil, life, isPaid: true, next.work)
+        continue
+      }
       if let life = next.life, life.hasEnded || life.isPaused {
         life.held.append(next.work)
         continue
@@ -98,7 +105,7 @@ final class Scheduler: @unchecked Sendable {
   func resume(_ life: Life) {
     let held = life.held
     life.held = []
-    for work in held { add(at: now, life, work) }
+    for work in held { add(at: now, life, isPaid: true, work) }
   }
 
   func random(_ range: ClosedRange<Int64>) -> Int64 { Int64.random(in: range, using: &chance) }
@@ -112,6 +119,9 @@ final class Life: @unchecked Sendable {
   let driftPPM: Int64
   /// The error of its time of day, in milliseconds.
   var wallOffsetMillis: Int64
+  /// The nanoseconds for which each of its entries occupies its processor.
+  var stepCost: Int64 = 0
+  fileprivate var processorBusyUntil: Int64 = -1
   fileprivate(set) var hasEnded = false
   private(set) var isPaused = false
   fileprivate var held: [() -> Void] = []

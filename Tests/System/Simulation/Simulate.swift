@@ -1,4 +1,6 @@
 import Foundation
+import Membership
+import MembershipSimulation
 import RoomCore
 
 /// Simulates whole clusters from seeds and reports broken guarantees.
@@ -6,11 +8,14 @@ import RoomCore
 struct Simulate {
   static let usage = """
     usage: simulate [--seeds COUNT] [--first SEED] [--mutant NAME] [--trace]
+           simulate --nodes COUNT [--minutes COUNT] [--seeds COUNT] [--first SEED]
            simulate --mutants
 
       --seeds COUNT   how many clusters; default 20, or what finds the planted bug
       --first SEED    the first one's seed; default 1
       --mutant NAME   with a planted bug, until it is found: \(Mutant.allCases.map(\.rawValue).joined(separator: ", "))
+      --nodes COUNT   only membership and ownership, with 6 to 500 nodes; default 1 seed
+      --minutes COUNT for how long members then come and go; default 1
       --trace         print all that happened
       --mutants       print the names of the planted bugs
 
@@ -23,10 +28,12 @@ struct Simulate {
     var count: Int?
     var first: UInt64 = 1
     var mutant: Mutant?
+    var nodes: Int?
+    var minutes = 1
     var traces = false
     var listsMutants = false
 
-    var seeds: Int { count ?? mutant?.bound ?? 20 }
+    var seeds: Int { count ?? mutant?.bound ?? (nodes == nil ? 20 : 1) }
 
     init?(_ arguments: [String]) {
       var rest = arguments[...]
@@ -41,6 +48,12 @@ struct Simulate {
         case "--mutant":
           guard let name = rest.popFirst(), let named = Mutant(rawValue: name) else { return nil }
           mutant = named
+        case "--nodes":
+          guard let count = rest.popFirst().flatMap({ Int($0) }), (6...500).contains(count) else { return nil }
+          nodes = count
+        case "--minutes":
+          guard let count = rest.popFirst().flatMap({ UInt16($0) }) else { return nil }
+          minutes = Int(count)
         case "--trace": traces = true
         case "--mutants": listsMutants = true
         default: return nil
@@ -59,6 +72,7 @@ struct Simulate {
       exit(0)
     }
     beginAnewWithoutChance()
+    if options.nodes != nil || options.mutant == .unboundedGossip { exit(runMembership(options)) }
     RuntimeHook.install()
     exit(run(options))
   }
@@ -76,6 +90,25 @@ struct Simulate {
 
   /// Writes at once, so that no output is lost if the program crashes.
   private static func say(_ line: String) { FileHandle.standardOutput.write(Data((line + "\n").utf8)) }
+
+  private static func runMembership(_ options: Options) -> Int32 {
+    var deadlines = Deadlines()
+    if options.mutant == .unboundedGossip {
+      (deadlines.maxSlowdown, deadlines.budgetInterval, deadlines.confirmers) = (1, .zero, .max)
+    }
+    for seed in (0..<UInt64(options.seeds)).map({ options.first &+ $0 }) {
+      let scenario = ScaleScenario(
+        seed: seed, nodes: options.nodes ?? 12, churn: .seconds(options.minutes * 60), deadlines: deadlines
+      ) { say("seed \(seed): \($0)") }
+      do {
+        try scenario.run()
+      } catch {
+        say("seed \(seed) fails: \(error.message)")
+        return options.mutant == nil ? 3 : 0
+      }
+    }
+    return options.mutant == nil ? 0 : 4
+  }
 
   private static func run(_ options: Options) -> Int32 {
     var totals = VirtualCluster.Counts()
@@ -127,7 +160,6 @@ extension VirtualCluster.Counts: CustomStringConvertible {
     faults += other.faults
     operations += other.operations
     readings += other.readings
-    closings += other.closings
     fenced += other.fenced
     claims += other.claims
     commits += other.commits

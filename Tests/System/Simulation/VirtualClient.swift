@@ -32,6 +32,7 @@ final class VirtualClient: @unchecked Sendable {
   private var chance: SplitMix64
   private(set) var socket: VirtualSocket?
   private var connections = 0
+  private var hasLeft = false
   private var made = 0
   /// From then on it only adds the dish that traps, each time with a new id.
   var poisonsFrom: Int64?
@@ -73,6 +74,7 @@ final class VirtualClient: @unchecked Sendable {
   }
 
   private func connect() {
+    guard !hasLeft else { return }
     connections += 1
     let number = connections
     guard let gateway = cluster.gateway(chance.next()) else { return comeBack(number) }
@@ -119,13 +121,15 @@ final class VirtualClient: @unchecked Sendable {
   func leave() {
     socket?.clientCloses()
     socket = nil
+    hasLeft = true
+    connections += 1
   }
 
   /// - Parameter code: nil if the connection was closed by the gateway's machine.
   func closed(_ number: Int, code: Int?) {
     guard socket?.number == number else { return }
     cluster.note("\(id) is closed: \(code.map { "\($0)" } ?? "its gateway is gone")")
-    if code != nil { closings += 1 }
+    if code != nil, cluster.isFinishing { closings += 1 }
     lost(number)
   }
 
@@ -194,7 +198,7 @@ final class VirtualClient: @unchecked Sendable {
 
   /// Checks that everything that leaves the gateway is already in the store, with the same content.
   func willBeTold(_ text: String) -> Message? {
-    guard let message = Message(text) else { return nil }
+    guard !hasLeft, let message = Message(text) else { return nil }
     guard let position = message.seq else { return message }
     guard position <= cluster.head(of: room) else {
       cluster.violate(.safety, "\(id) is told of \(position), and the store has \(cluster.head(of: room)): \(text)")

@@ -18,6 +18,9 @@ final class VirtualCluster: @unchecked Sendable {
   private(set) var nodes: [VirtualProcess] = []
   private(set) var gateways: [VirtualProcess] = []
   private(set) var clients: [VirtualClient] = []
+  /// Those whose operations the store may have lost.
+  private var formerClients: [VirtualClient] = []
+  private var failedOverAt = Int64.min
   /// The store as it was before the first fault.
   private var backup: ModelStore?
   private var hasStray = false
@@ -25,7 +28,7 @@ final class VirtualCluster: @unchecked Sendable {
   private var drainedGateway: VirtualProcess?
   /// Whether faults repeat, and the store is also silent or full.
   private var hasOutages: Bool { seed.isMultiple(of: 2) }
-  private var hasLastingFault: Bool { seed.isMultiple(of: 4) }
+  private var hasLostCommits: Bool { seed % 4 == 3 && !hasPoison }
   private var hasIdleIsland: Bool { seed % 4 == 1 }
   /// Whether a client sends a dish that traps its node, again and again.
   var hasPoison: Bool { seed % 5 == 1 }
@@ -49,15 +52,14 @@ final class VirtualCluster: @unchecked Sendable {
     var faults = 0
     var operations = 0
     var readings = 0
-    var closings = 0
     var fenced = 0
     var claims = 0
     var commits = 0
     var steps = 0
   }
 
-  private static let nodeNames = ["n1", "n2", "n3"]
-  private static let gatewayNames = ["g1", "g2"]
+  private var nodeNames: [String] { (1...(seed % 10 == 7 ? 6 : 3)).map { "n\($0)" } }
+  static let gatewayNames = ["g1", "g2"]
   private static let gatewayWithoutStore = "g2"
   private static let second: Int64 = 1_000_000_000
   /// An older answer is stale. This is the time for which an owner may serve reads, plus the difference of clocks.
@@ -89,17 +91,15 @@ final class VirtualCluster: @unchecked Sendable {
 
   /// Runs until everything is answered or a guarantee is broken.
   func run() {
-    for name in Self.nodeNames { start(name, weight: 100) }
+    for name in nodeNames { start(name, weight: 100) }
     for name in Self.gatewayNames { start(name, weight: nil) }
-    for (number, room) in roomNames.enumerated() {
-      for part in 0..<3 {
-        let kind = part == 2 && number % 2 == 0 ? VirtualClient.Kind.original : .persistent
-        clients.append(VirtualClient("client-\(number)-\(part)", kind, in: room, seed: workload.next(), self))
-      }
-    }
-    for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
+    startClients()
     read()
     if hasIdleIsland { runIdleIsland() }
+    if hasLostCommits { scheduler.after(Int64(3 + chance.below(6)) * Self.second) { self.loseCommits() } }
+    // An upgrade is finalized at some time.
+    store.featureLevel = .rollback
+    scheduler.after(Int64(chance.below(16)) * Self.second) { self.store.featureLevel = .current }
     if hasPoison { clients[0].poisonsFrom = scheduler.now + Int64(4 + workload.below(13)) * Self.second }
     let end = scheduler.now + 16 * Self.second
     scheduler.after(2 * Self.second) {
@@ -114,15 +114,26 @@ final class VirtualCluster: @unchecked Sendable {
     wait(until: deadline) { stillWaiting }
     if violation == nil { judge() }
     for client in clients { client.leave() }
+    endSlowness()
     wait(until: scheduler.now + 30 * Self.second) { leak }
     counts.fenced = store.fenced
     counts.claims = store.claims
     counts.commits = store.commits
     counts.steps = scheduler.steps
     counts.operations = clients.reduce(0) { $0 + $1.acknowledged.count + $1.dishes.count }
-    counts.closings = clients.reduce(0) { $0 + $1.closings }
     fingerprint.combine(Int64(scheduler.steps))
     fingerprint.combine(scheduler.now)
+  }
+
+  private func startClients() {
+    for (number, room) in roomNames.enumerated() {
+      for part in 0..<3 {
+        let kind = part == 2 && number % 2 == 0 ? VirtualClient.Kind.original : .persistent
+        let id = "client-\(number)-\(formerClients.count + part)"
+        clients.append(VirtualClient(id, kind, in: room, seed: workload.next(), self))
+      }
+    }
+    for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
   }
 
   /// Stops early when a guarantee is broken.
@@ -136,10 +147,16 @@ final class VirtualCluster: @unchecked Sendable {
     }
   }
 
-  /// What is still held after all clients have left.
+  /// What is still held or wrong after all clients have left.
   private var leak: String? {
     let processes = nodes + gateways
     if let holdings = processes.lazy.compactMap(\.holdings).first { return holdings }
+    if let process = processes.first(where: { $0.routes != store.slots }) {
+      return "\(process.life.name) routes to other owners than the store has"
+    }
+    if let host = Set(processes.flatMap(\.dialedHosts)).subtracting(nodeNames + Self.gatewayNames).first {
+      return "\(host) is still dialed"
+    }
     let count = network.streams.count
     return count <= processes.count * (processes.count - 1)
       ? nil : "\(processes.count) processes have \(count) connections"
@@ -163,11 +180,13 @@ final class VirtualCluster: @unchecked Sendable {
       for operation in room.causes.keys where operation.participant.value.hasPrefix("client-") {
         let isNamed = named[operation.value] == operation.participant.value
         // The gateway names the operations of the original app.
-        let isOriginal = clients.contains { $0.kind == .original && $0.id == operation.participant.value }
+        let isOriginal = (clients + formerClients).contains {
+          $0.kind == .original && $0.id == operation.participant.value
+        }
         if !isNamed, !isOriginal { violate(.safety, "\(operation) is in \(id), and nobody asked for it") }
       }
     }
-    if counts.closings > 0 { violate(.liveness, "a client was sent away") }
+    if clients.contains(where: { $0.closings > 0 }) { violate(.liveness, "a client was sent away") }
   }
 
   // MARK: - Processes
@@ -179,7 +198,7 @@ final class VirtualCluster: @unchecked Sendable {
     note("\(name) starts")
     scheduler.onLoop(of: life) { [self] in
       let process = VirtualProcess(
-        life, name: name, weight: weight, on: name == Self.gatewayWithoutStore ? nil : store, seeds: Self.nodeNames,
+        life, name: name, weight: weight, on: name == Self.gatewayWithoutStore ? nil : store, seeds: nodeNames,
         seed: seed, cluster: self)
       if weight == nil { gateways.append(process) } else { nodes.append(process) }
       process.start(in: network)
@@ -197,7 +216,7 @@ final class VirtualCluster: @unchecked Sendable {
     let (life, seed) = (Life(host, driftPPM: 0, wallOffsetMillis: 0, in: scheduler), chance.next())
     scheduler.onLoop(of: life) { [self] in
       let stray = VirtualProcess(
-        life, name: name, weight: 100, on: backup?.copy(), seeds: Self.nodeNames + Self.gatewayNames, seed: seed,
+        life, name: name, weight: 100, on: backup?.copy(), seeds: nodeNames + Self.gatewayNames, seed: seed,
         cluster: self)
       stray.start(in: network)
       scheduler.after(time) { [self] in
@@ -256,7 +275,7 @@ final class VirtualCluster: @unchecked Sendable {
     case isolate, island, oneWay, cutOffStore, cutOffBoth, cutOffGateway
     case badGossip, slowNetwork, brokenStreams
     case slowStore, failingStore, lostAnswers, distantStore, stray, silentStore, fullServer
-    case leavingClient, slowClient, clockStep
+    case leavingClient, slowClient, clockStep, shortProcessors
 
     /// Faults that often lead to two owners of a room are more frequent.
     static let lots: [Fault] = [
@@ -264,6 +283,7 @@ final class VirtualCluster: @unchecked Sendable {
       .oneWay,
       .cutOffStore, .cutOffBoth, .cutOffBoth, .cutOffGateway, .badGossip, .slowNetwork, .brokenStreams, .slowStore,
       .failingStore, .lostAnswers, .leavingClient, .slowClient, .clockStep, .distantStore, .stray, .stray,
+      .shortProcessors,
     ]
     static let outageLots = lots + repeatElement([.silentStore, .fullServer], count: 3).joined()
   }
@@ -289,12 +309,12 @@ final class VirtualCluster: @unchecked Sendable {
   private func befall(_ fault: Fault, _ node: VirtualProcess?, for time: Int64) {
     switch fault {
     case .silentStore, .fullServer:
-      let names = chance.once(in: 2) ? Self.nodeNames + Self.gatewayNames : node.map { [$0.life.name] } ?? []
+      let names = chance.once(in: 2) ? nodeNames + Self.gatewayNames : node.map { [$0.life.name] } ?? []
       let path: WritableKeyPath<ModelStore.Weather, Set<String>> = fault == .silentStore ? \.silenced : \.withoutWriter
       change("\(fault) for \(names.joined(separator: ", "))", for: time) {
         $0.store.weather[keyPath: path].formUnion(names)
       } back: {
-        if !$0.isHealed { $0.store.weather[keyPath: path].subtract(names) }
+        $0.store.weather[keyPath: path].subtract(names)
       }
     case .crash:
       guard let node, !node.life.isPaused else { return }
@@ -332,7 +352,7 @@ final class VirtualCluster: @unchecked Sendable {
       scheduler.after(time) { self.start(gateway.life.name, weight: nil) }
     case .isolate, .oneWay:
       guard let node else { return }
-      let others = Self.nodeNames + (chance.once(in: 2) ? Self.gatewayNames : [])
+      let others = nodeNames + (chance.once(in: 2) ? Self.gatewayNames : [])
       let ways = others.filter { $0 != node.life.name }.flatMap { other in
         let both = Self.ways(between: [node.life.name], and: [other])
         return fault == .isolate ? both : [chance.once(in: 2) ? both[0] : both[1]]
@@ -347,7 +367,7 @@ final class VirtualCluster: @unchecked Sendable {
       note("\(name) cannot reach the store for \(time / 1_000_000) ms")
       cutOffStore(name, for: time)
       if fault == .cutOffBoth {
-        block(Self.ways(between: [name], and: Self.nodeNames.filter { $0 != name }), for: time)
+        block(Self.ways(between: [name], and: nodeNames.filter { $0 != name }), for: time)
       }
     case .cutOffGateway:
       guard let node, !gateways.isEmpty else { return }
@@ -395,13 +415,36 @@ final class VirtualCluster: @unchecked Sendable {
       } back: {
         $0.store.weather.lostAnswerPercent = 0
       }
-    case .leavingClient: for _ in 0..<4 { chance.pick(clients).breakConnection() }
-    case .slowClient: for _ in 0..<4 { chance.pick(clients).socket?.stall(for: time / 4) }
+    case .shortProcessors:
+      let lives = (chance.once(in: 2) ? nodes + gateways : node.map { [$0] } ?? []).map(\.life)
+      let cost = Int64(100 + chance.below(1000)) * 1000
+      note("a step takes \(cost / 1000) µs in \(lives.map(\.name)) for \(time / 1_000_000) ms")
+      for life in lives { life.stepCost = cost }
+      scheduler.after(time) { if !self.isHealed { for life in lives { life.stepCost = 0 } } }
+    case .leavingClient: for _ in 0..<4 { clients.randomElement(using: &chance)?.breakConnection() }
+    case .slowClient: for _ in 0..<4 { clients.randomElement(using: &chance)?.socket?.stall(for: time / 4) }
     case .clockStep:
       guard let node else { return }
       let step = Int64(chance.below(4000)) - 2000
       note("the time of day of \(node.life.name) jumps by \(step) ms")
       node.life.wallOffsetMillis += step
+    }
+  }
+
+  /// The standby stops following, a node restarts, and the primary fails together with that node.
+  ///
+  /// What clients were told no longer holds, so they are replaced once no owner may serve the old history.
+  private func loseCommits() {
+    let (standby, name) = (store.copy(), chance.pick(nodeNames))
+    counts.faults += 1
+    befall(.crash, nodes.first { $0.life.name == name }, for: Self.second / 2)
+    scheduler.after(6 * Self.second) { [self] in
+      note("the store loses the commits of 6 s")
+      store.rollBack(to: standby)
+      befall(.crash, nodes.first { $0.life.name == name }, for: 6 * Self.second)
+      for client in clients { client.leave() }
+      (formerClients, clients, told, failedOverAt) = (clients, [], [:], scheduler.now)
+      scheduler.after(Self.staleness) { self.startClients() }
     }
   }
 
@@ -419,12 +462,14 @@ final class VirtualCluster: @unchecked Sendable {
 
   private func cutOff(_ node: VirtualProcess, with gateway: VirtualProcess, for time: Int64) {
     let side = [node.life.name, gateway.life.name]
-    let others = (Self.nodeNames + Self.gatewayNames).filter { !side.contains($0) }
+    let others = (nodeNames + Self.gatewayNames).filter { !side.contains($0) }
     cutOffStore(node.life.name, for: time)
     block(Self.ways(between: side, and: others), for: time)
     // Neither clients that change from one side to the other nor reads may get an older state.
     for number in 1...10 {
-      scheduler.after(Int64(number) * 300_000_000) { self.chance.pick(self.clients).breakConnection() }
+      scheduler.after(Int64(number) * 300_000_000) {
+        self.clients.randomElement(using: &self.chance)?.breakConnection()
+      }
       scheduler.after(Int64(number) * time / 10) { [self] in
         for room in roomNames { read(room, through: gateway) }
       }
@@ -445,6 +490,7 @@ final class VirtualCluster: @unchecked Sendable {
     note("cut: \(ways.map { "\($0.from)>\($0.to)" }.joined(separator: " ")) for \(time / 1_000_000) ms")
     network.weather.blocked.formUnion(ways)
     scheduler.after(time) { [self] in
+      guard !isHealed else { return }
       network.weather.blocked.subtract(ways)
       network.unblock()
     }
@@ -456,6 +502,7 @@ final class VirtualCluster: @unchecked Sendable {
     note("\(what) for \(time / 1_000_000) ms")
     change(self)
     scheduler.after(time) {
+      guard !self.isHealed else { return }
       self.note("over: \(what)")
       back(self)
     }
@@ -468,10 +515,36 @@ final class VirtualCluster: @unchecked Sendable {
     store.weather = ModelStore.Weather()
     for node in nodes + gateways { node.life.resume() }
     isHealed = true
-    guard hasLastingFault else { return }
-    let name = chance.pick(Self.nodeNames)
+    endSlowness()
+    if seed.isMultiple(of: 3) { startSecondFault() }
+    guard seed.isMultiple(of: 4) else { return }
+    let name = chance.pick(nodeNames)
     note("but \(name) never gets a connection for commits again")
     store.weather.withoutWriter = [name]
+  }
+
+  /// The cluster must recover while this lasts.
+  private func startSecondFault() {
+    switch seed / 3 % 4 {
+    case 0:
+      note("but processors stay short")
+      for process in nodes + gateways { process.life.stepCost = 300_000 }
+    case 1:
+      note("but the store stays slow")
+      store.weather.delay = 200_000_000...400_000_000
+    case 2:
+      note("but the network stays slow")
+      network.weather.delay = 100_000_000...200_000_000
+    default:
+      let (gateway, node) = (chance.pick(Self.gatewayNames), chance.pick(nodeNames))
+      note("but \(gateway) never reaches \(node) again")
+      network.weather.blocked = Set(Self.ways(between: [gateway], and: [node]))
+    }
+  }
+
+  private func endSlowness() {
+    for process in nodes + gateways { process.life.stepCost = 0 }
+    (store.weather.delay, network.weather.delay) = (ModelStore.Weather().delay, VirtualNetwork.Weather().delay)
   }
 
   // MARK: - Readings
@@ -486,7 +559,10 @@ final class VirtualCluster: @unchecked Sendable {
   private func read(_ room: RoomID, through gateway: VirtualProcess) {
     guard !gateway.life.hasEnded else { return }
     let latest = told[room]?.last { $0.at <= scheduler.now - Self.staleness }?.position ?? 0
-    gateway.read(room) { self.judge($0, of: room, atLeast: latest) }
+    let startedAt = scheduler.now
+    gateway.read(room) {
+      if startedAt > self.failedOverAt + Self.staleness { self.judge($0, of: room, atLeast: latest) }
+    }
   }
 
   private func judge(_ reading: RoomReading, of room: RoomID, atLeast latest: Int) {

@@ -256,7 +256,7 @@ final class VirtualPeers: PeerLines, @unchecked Sendable {
     var line: VirtualLine?
   }
 
-  let hello: PeerHello
+  private(set) var hello: PeerHello
   let life: Life
   let network: VirtualNetwork
   weak var delegate: (any PeerDelegate)?
@@ -273,6 +273,12 @@ final class VirtualPeers: PeerLines, @unchecked Sendable {
   }
 
   var name: String { life.name }
+  var dialedHosts: [String] { dials.keys.map(\.host) }
+
+  func replaceFeatures(_ features: [String]) {
+    hello.features = features
+    for line in network.streams.map({ $0.ends[1] }) where line.peers === self { line.cut(.closedByUs("new history")) }
+  }
 
   func connect(to address: PeerAddress) throws(PeerNetworkError) {
     guard dials[address] == nil, address.host != name else { return }

@@ -92,7 +92,7 @@ final class VirtualProcess: @unchecked Sendable {
       logger: logger)
     let identity = PeerHello(
       cluster: "simulation", node: node, name: name, kind: weight == nil ? .gateway : .node,
-      address: "\(address)", features: [StoreHistory.feature("simulated"), PeerHello.storeVerification])
+      address: "\(address)", features: Self.features(history: (model ?? cluster.store).history))
     peers = VirtualPeers(identity, life: life, seed: chance.next(), in: cluster.network)
     router = PeerRouter(for: agent)
     peers.delegate = router
@@ -108,6 +108,18 @@ final class VirtualProcess: @unchecked Sendable {
     } else {
       hub = nil
     }
+    store?.historyChanged = { [weak self, weak cluster] history in
+      guard let self, let registry else { return }
+      var encoder = TrappingEncoder(history: history)
+      encoder.trap = { [weak cluster] in cluster?.trap(in: life) }
+      registry.beginAnew(with: encoder)
+      peers.replaceFeatures(Self.features(history: history))
+      agent.roomsBeganAnew()
+    }
+  }
+
+  private static func features(history: String) -> [String] {
+    [StoreHistory.feature(history), PeerHello.storeVerification, PeerHello.tunnels]
   }
 
   func start(in network: VirtualNetwork) {
@@ -122,6 +134,9 @@ final class VirtualProcess: @unchecked Sendable {
   var crash: RoomCrash? {
     registry?.runningStep(onLane: 0)?.crash(.trap, of: node, at: Timestamp(millis: life.wallMillis))
   }
+
+  var routes: [SlotRecord] { agent.state.withLock { $0.swim.ownership.records } }
+  var dialedHosts: [String] { peers.dialedHosts }
 
   var reachesOwners: Bool { agent.reachesOwners }
 

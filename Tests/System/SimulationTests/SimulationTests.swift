@@ -14,6 +14,12 @@ struct SimulationTests {
     print(lastLine(of: output))
   }
 
+  @Test("twelve nodes that are short of processor time stay calm, and keep nothing of members that have gone")
+  func membership() async throws {
+    let (exit, output) = try await simulate(["--nodes", "12", "--seeds", "2"])
+    #expect(exit == .code(0), "\(output.suffix(4000))")
+  }
+
   @Test("a seed gives the same run in every process")
   func replay() async throws {
     let arguments = ["--seeds", "1", "--first", "819"]
@@ -25,7 +31,9 @@ struct SimulationTests {
   @Test(
     "a planted bug is found",
     arguments: Set(
-      try await mutants().prefix(3) + ["heartbeat-without-writer", "leaked-sessions", "crashes-read-once"]))
+      try await mutants().prefix(3) + [
+        "heartbeat-without-writer", "leaked-sessions", "crashes-read-once", "gossip-only-routing", "unbounded-gossip",
+      ]))
   func mutant(name: String) async throws {
     let (exit, output) = try await simulate(["--mutant", name])
     #expect(exit == .code(0), "\(output.suffix(4000))")

@@ -1,3 +1,4 @@
+import CoreMetrics
 import Logging
 import Membership
 import RoomCore
@@ -39,10 +40,14 @@ extension ClusterAgent {
 
   func carryOut(_ directives: [SwimDirective]) {
     defer { scheduleTick() }
+    var hasLivenessChanged = false
     for directive in directives {
       switch directive {
       case .send(let message, let address, let node): send(message, to: address, node)
-      case .changed(let record, let previous): memberChanged(record, previous)
+      case .dial(let address): if let network = network.withLock({ $0 }) { dial(address, network) }
+      case .changed(let record, let previous):
+        memberChanged(record, previous)
+        if record.status.isLive != previous?.isLive { hasLivenessChanged = true }
       case .ownershipChanged(let slots): ownersChanged(slots)
       case .superseded(let member):
         carryOut(state.withLock { $0.governor?.supersede() ?? [] })
@@ -51,6 +56,9 @@ extension ClusterAgent {
         successor.open(member)
       }
     }
+    guard hasLivenessChanged else { return }
+    link.ownersChanged()
+    decide(isDue: true)
   }
 
   private func send(_ message: GossipMessage, to address: PeerAddress, _ node: NodeID?) {
@@ -63,15 +71,36 @@ extension ClusterAgent {
         connection = state.withLock { $0.trust.lines.last { $0.peer.node == node } }
       }
     }
-    if let connection, trusts(connection) { connection.send(.gossip(message.encode())) }
+    guard let connection, trusts(connection) else { return }
+    metrics.gossipSent.increment()
+    connection.send(.gossip(message.encode()))
   }
 
   private func dial(_ address: PeerAddress, _ network: any PeerLines) {
+    state.withLock { $0.dialed[address] = clock() }
     do {
       try network.connect(to: address)
     } catch {
       logger.error("a peer cannot be dialed: \(error)", metadata: ["address": "\(address)"])
     }
+  }
+
+  static let pruneInterval = Duration.seconds(10)
+
+  /// Forgets the addresses and ids of members that have gone. Pods get new ones with each start.
+  func pruneDeparted(_ network: any PeerLines) {
+    let now = clock()
+    let unused = state.withLock { state in
+      let (swim, wanted) = (state.swim, state.swim.wantedAddresses(now: now))
+      state.addresses = state.addresses.filter { swim.knows($0.value) }
+      state.heardAt = state.heardAt.filter { swim.knows($0.key) }
+      table.forgetGone { !swim.knows($0) }
+      // An address that was dialed for a response gets the time to become a member's.
+      let unused = state.dialed.filter { !wanted.contains($0.key) && now - $0.value >= Self.pruneInterval }.keys
+      for address in unused { state.dialed[address] = nil }
+      return unused.sorted()
+    }
+    for address in unused { network.disconnect(from: address, reason: "no member has this address") }
   }
 
   private func memberChanged(_ record: MemberRecord, _ previous: MemberStatus?) {
@@ -82,7 +111,7 @@ extension ClusterAgent {
     }
     // The table is updated under the lock, so that later news cannot overtake it.
     let isAtItsAddress = state.withLock { state in
-      state.isAtRest = false
+      (state.isDecisionDue, state.isAtRest, state.memberChangedAt) = (true, false, clock())
       if record.status.isLive {
         state.addresses[record.member.address] = record.node
       } else {
@@ -91,7 +120,7 @@ extension ClusterAgent {
           state.departures = state.departures.suffix(ClusterReport.maxDepartures - 1) + [(record, clock())]
         }
       }
-      table.update(record.node, isGone: !(state.swim.view[record.node]?.status.isLive ?? false))
+      table.update(record.node, isGone: !state.swim.isLive(record.node))
       return state.addresses[record.member.address] == record.node
     }
     if let network = network.withLock({ $0 }) {
@@ -101,13 +130,12 @@ extension ClusterAgent {
         network.disconnect(from: record.member.address, reason: "the member has left")
       }
     }
-    link.ownersChanged()
-    decide(isDue: true)
   }
 
   private func ownersChanged(_ slots: [Slot]) {
     let isNew = state.withLock { state in
-      (state.isDecisionDue, state.isAtRest) = (true, false)
+      state.isAtRest = false
+      if state.governor?.isConcerned(with: slots) ?? true { state.isDecisionDue = true }
       return table.update(slots.map { state.swim.ownership[$0] })
     }
     if isNew { link.ownersChanged(in: slots) }

@@ -19,7 +19,9 @@ extension ClusterAgent {
 
   private func writeHeartbeat(_ rooms: Rooms) async throws(StoreError) {
     let address = state.withLock { "\($0.swim.ownRecord.member.address)" }
+    let startedAt = clock()
     try await rooms.store.beat(me, address: address, pid: ProcessInfo.processInfo.processIdentifier)
+    state.withLock { $0.writeLatency = clock() - startedAt }
   }
 
   // MARK: - Requests
@@ -46,12 +48,15 @@ extension ClusterAgent {
       }
       if requests.isEmpty { return }
       do throws(StoreError) {
-        let startedAt = clock()
         try await writeHeartbeat(rooms)
-        let latency = max(clock() - startedAt, state.withLock { $0.latency.maxLatency })
+        let latency = state.withLock { max($0.writeLatency, $0.latency.maxLatency) }
+        let slots = requests.contains { $0.line.peer.kind == .gateway } ? try await rooms.store.slots() : []
         let (table, isOnCopy) = (try await rooms.store.heartbeats(punctualWithin: .zero), isOnCopy)
         for (line, time) in requests {
-          line.send(.heartbeatResponse(.init(requestedAt: time, table: table, latency: latency, isOnCopy: isOnCopy)))
+          let response = HeartbeatResponse(
+            requestedAt: time, table: table, latency: latency, isOnCopy: isOnCopy,
+            slots: line.peer.kind == .gateway ? slots : [])
+          line.send(.heartbeatResponse(response))
         }
       } catch {
         logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])
@@ -64,9 +69,9 @@ extension ClusterAgent {
   func compareLatency() {
     let peers = state.withLock { state in
       state.latency.tick(now: clock())
-      return state.latency.isComparing ? state.swim.view.live.filter { $0.member.weight > 0 } : []
+      return state.latency.isComparing ? state.latency.comparedNodes(in: state.swim.view) : []
     }
-    requestHeartbeats(from: peers.map(\.node))
+    requestHeartbeats(from: peers)
     decideYielding()
   }
 

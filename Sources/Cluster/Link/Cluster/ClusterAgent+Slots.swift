@@ -44,6 +44,7 @@ extension ClusterAgent {
 
   private func claim(_ claims: [SlotClaim], _ rooms: Rooms) async {
     metrics.claims.increment(by: claims.count)
+    state.withLock { $0.isClaimOutdated = false }
     var won: [Slot: Epoch] = [:]
     do throws(StoreError) {
       won = try await rooms.store.claim(claims, for: me)
@@ -54,6 +55,7 @@ extension ClusterAgent {
     // Under one lock, so that a later step-down finds the gained slots, and no decision sees them claimed but not
     // announced.
     let (directives, news) = state.withLock { state in
+      if state.isClaimOutdated { won = [:] }
       let directives = state.governor?.claimEnded(won: won, now: now) ?? []
       var kept = won
       for case .release(let unwanted) in directives {

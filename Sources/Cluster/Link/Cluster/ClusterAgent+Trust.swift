@@ -129,6 +129,9 @@ extension ClusterAgent {
       return state.trust.receive(response, from: node, now: clock())
     }
     if store == nil { verdictsChanged(directives) } else { decideYielding() }
+    if !response.slots.isEmpty, state.withLock({ $0.trust.proxy?.node == node }) {
+      merge(storeRows: response.slots, startedAt: response.requestedAt)
+    }
     scheduleTick()
   }
 
@@ -137,9 +140,9 @@ extension ClusterAgent {
     carryOut(directives)
     updateRoutes()
     let joins = state.withLock { state in
-      state.trust.verifier.activeNodes.flatMap { node, address in
-        PeerAddress(address).map { state.swim.join(node, at: $0) } ?? []
-      }
+      let nodes = state.trust.verifier.activeNodes.filter { !state.swim.isLive($0.node) }
+      return state.swim.join(
+        nodes.compactMap { node, address in PeerAddress(address).map { (node, $0) } }, now: clock())
     }
     carryOut(joins)
   }

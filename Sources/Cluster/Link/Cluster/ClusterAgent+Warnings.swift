@@ -4,7 +4,7 @@ import Membership
 import RoomCore
 import Synchronization
 
-/// Tells operators of peers on another store, of settings that differ, and of a slow store connection.
+/// Tells operators of peers on another store, of settings that differ, of a slow store connection, and of slots that wait.
 extension ClusterAgent {
   /// What is wrong now, in sentences.
   package var warnings: [String] { state.withLock { $0.warnings } }
@@ -17,6 +17,26 @@ extension ClusterAgent {
   func share(_ own: [SharedSetting]) {
     let lines = state.withLock { $0.settings.takeRecipients(of: own, among: $0.trustedLines) }
     for line in lines { line.send(.settings(own)) }
+  }
+
+  /// Logs each cause once while the governor waits.
+  func reportDelays() {
+    let now = clock()
+    let (waited, cause) = state.withLock { state -> (Duration, GovernorWait?) in
+      metrics.roundTrip.set(state.swim.roundTrip / .seconds(1))
+      guard let cause = state.governor?.wait(view: state.swim.view, ownership: state.swim.ownership, now: now) else {
+        state.wait = nil
+        return (.zero, nil)
+      }
+      var wait = state.wait ?? (now, [])
+      let isNew = now - wait.since >= deadlines.waitWarning && wait.logged.insert(cause).inserted
+      state.wait = wait
+      return (now - wait.since, isNew ? cause : nil)
+    }
+    metrics.slotWait.set(waited / .seconds(1))
+    guard let cause else { return }
+    logger.warning(
+      "this node cannot claim or hand off slots: \(cause.explanation)", metadata: ["cause": "\(cause.rawValue)"])
   }
 
   /// Logs each new warning once.

@@ -33,6 +33,15 @@ package final class ClusterAgent: Sendable {
     /// Nil while no task responds to them.
     var heartbeatRequests: [(line: any PeerLine, time: MonotonicTime)]?
     var latency = StoreLatencyMonitor()
+    /// Of the last heartbeat that was written.
+    var writeLatency = Duration.zero
+    /// The store has lost commits since the last claim began.
+    var isClaimOutdated = false
+    var memberChangedAt = MonotonicTime.zero
+    /// Since when the governor has been waiting, and the causes that were logged.
+    var wait: (since: MonotonicTime, logged: Set<GovernorWait>)?
+    /// When each address was last asked for.
+    var dialed: [PeerAddress: MonotonicTime] = [:]
     var settings = SettingsExchange()
     var warnings: [String] = []
     var lastDecision = MonotonicTime.zero
@@ -74,8 +83,8 @@ package final class ClusterAgent: Sendable {
   let successor = Latch<Member>()
   /// Opens when a node has been connected.
   let metNode = Latch<Void>()
-  private let witness: StoreWitness?
-  private let deadlines: Deadlines
+  let witness: StoreWitness?
+  let deadlines: Deadlines
 
   /// - Parameters:
   ///   - incarnation: the wall clock, in milliseconds.
@@ -116,8 +125,12 @@ package final class ClusterAgent: Sendable {
     carryOut(state.withLock { $0.swim.start(now: clock()) })
     await withTaskGroup { group in
       group.addTask { await self.alarm.repeatEvery(self.deadlines.verificationInterval) { self.compareWithPeers() } }
+      group.addTask { await self.alarm.repeatEvery(Self.pruneInterval) { self.pruneDeparted(network) } }
+      if let store {
+        let interval = rooms == nil ? deadlines.verificationInterval : deadlines.readingInterval
+        group.addTask { await self.alarm.repeatEvery(interval) { await self.readSlots(from: store) } }
+      }
       if let rooms {
-        group.addTask { await self.alarm.repeatEvery(self.deadlines.readingInterval) { await self.readStore(rooms) } }
         group.addTask { await self.alarm.repeatEvery(self.deadlines.heartbeatInterval) { await self.beat(rooms) } }
       }
     }
@@ -128,52 +141,13 @@ package final class ClusterAgent: Sendable {
     share(own)
     compareLatency()
     updateWarnings(own)
+    reportDelays()
     tunnels.tick { node in state.withLock { $0.trust.verifier.isVerified(node) } }
     metrics.unreachableSlots.set(table.unreachableSlots)
   }
 
   /// Waits until a node has been connected.
   package func meetNode() async { _ = await metNode.wait() }
-
-  /// The registry has restarted its rooms because the store has a new history. This process's sessions open again.
-  package func roomsBeganAnew() {
-    if let local = table.local { link.lost(local) }
-    updateRoutes()
-  }
-
-  // MARK: - The store
-
-  private func readStore(_ rooms: Rooms) async {
-    do throws(StoreError) {
-      try await takeReading(rooms)
-    } catch {
-      logger.warning("the slots cannot be read", metadata: ["reason": "\(error.message)"])
-    }
-  }
-
-  private func takeReading(_ rooms: Rooms) async throws(StoreError) {
-    let startedAt = clock()
-    let rows = try await rooms.store.slots()
-    // Around a death or a restart it matters who has written last.
-    let isCalm = state.withLock { $0.swim.view.members.allSatisfy { startedAt - $0.since > deadlines.heartbeatDead } }
-    let nodes = try await rooms.store.nodes(punctualWithin: isCalm ? deadlines.heartbeatPunctual : .zero)
-    let heartbeats = nodes.map { record in
-      StoreReading.Heartbeat(node: record.node, name: record.node.stableName, age: record.age)
-    }
-    let isNew = state.withLock { state in
-      _ = state.swim.mergeStore(rows, startedAt: startedAt)
-      state.governor?.take(StoreReading(startedAt: startedAt, slots: rows, heartbeats: heartbeats))
-      return table.update(state.swim.ownership.records)
-    }
-    if isNew { link.ownersChanged() }
-    let isSettled = isCalm && table.unchangedFor > deadlines.contentionWindow && table.unreachableSlots == 0
-    let hasLateNode = nodes.contains { $0.age > deadlines.heartbeatPunctual && $0.age <= deadlines.contentionWindow }
-    state.withLock { $0.isAtRest = isSettled && !hasLateNode && $0.governor?.isDraining == false }
-    decide(isDue: true)
-    // After the decision: slots that it found lost are no longer this node's.
-    let isServing = state.withLock { $0.governor.map { !$0.hasSteppedDown } ?? false }
-    if isServing { witness?.sawStore(at: startedAt) }
-  }
 
   // MARK: - What it knows
 

@@ -125,6 +125,10 @@ package final class RoutingTable: RoomRouting {
     }
   }
 
+  func forgetGone(where isForgotten: (NodeID) -> Bool) {
+    state.withLock { $0.gone = $0.gone.filter { !isForgotten($0) } }
+  }
+
   /// - Returns: the node's previous connection.
   package func add(_ remote: RemoteNode) -> RemoteNode? {
     state.withLock { $0.remotes.updateValue(remote, forKey: remote.connection.peer.node) }

@@ -13,7 +13,7 @@ extension HeartbeatResponse {
     }
     self.init(
       requestedAt: requestedAt, table: HeartbeatTable(history: history, rows: rows), latency: latency,
-      isOnCopy: isOnCopy)
+      isOnCopy: isOnCopy, slots: reader.isAtEnd ? [] : try reader.ownership())
   }
 
   func write(to writer: inout BinaryWriter, _ bounds: inout PeerBounds) {
@@ -28,6 +28,7 @@ extension HeartbeatResponse {
       writer.write(signed: row.writtenAt)
       writer.write(signed: row.age.clampedNanoseconds)
     }
+    writer.write(ownership: slots)
   }
 }
 

@@ -30,21 +30,21 @@ package struct Dissemination<Subject: Comparable & Sendable>: Sendable {
 
   /// The subjects for the next message, at most `limit`. Each is sent `times` times in total.
   package mutating func take(limit: Int, times: Int) -> [Subject] {
-    let told = entries.prefix(limit)
-    let rest = entries.dropFirst(limit)
-    let again = told.compactMap { entry in
-      entry.timesTold + 1 < times ? Entry(subject: entry.subject, timesTold: entry.timesTold + 1) : nil
+    var told: [Subject] = []
+    var merged: [Entry] = []
+    var rest = min(limit, entries.count)
+    for position in 0..<rest {
+      let entry = Entry(subject: entries[position].subject, timesTold: entries[position].timesTold + 1)
+      told.append(entry.subject)
+      // Among equally often sent ones, those that had no room in this message come first.
+      while rest < entries.count, entries[rest].timesTold <= entry.timesTold {
+        merged.append(entries[rest])
+        rest += 1
+      }
+      if entry.timesTold < times { merged.append(entry) }
     }
-    entries = Self.merge(Array(rest), again)
-    return told.map(\.subject)
-  }
-
-  /// Among equally often sent ones, those in `first` come first.
-  private static func merge(_ first: [Entry], _ second: [Entry]) -> [Entry] {
-    if first.isEmpty { return second }
-    return (first + second).enumerated()
-      .sorted { ($0.element.timesTold, $0.offset) < ($1.element.timesTold, $1.offset) }
-      .map(\.element)
+    if !told.isEmpty { entries.replaceSubrange(..<rest, with: merged) }
+    return told
   }
 }
 

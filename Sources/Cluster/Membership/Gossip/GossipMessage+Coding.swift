@@ -60,9 +60,7 @@ extension GossipMessage {
     writer.write(bytes: content.bytes)
     writer.write(count: members.count)
     for member in members { writer.write(bytes: member.encode()) }
-    let groups = Self.groups(of: ownership)
-    writer.write(count: groups.count)
-    for group in groups { writer.write(bytes: group.encode()) }
+    writer.write(ownership: ownership)
     return writer.bytes
   }
 
@@ -81,16 +79,7 @@ extension GossipMessage {
     for _ in 0..<(try reader.count(atMost: maxMembers)) {
       if let member = try MemberRecord(encoded: reader.content()) { members.append(member) }
     }
-    var ownership: [SlotRecord] = []
-    var slots = 0
-    for _ in 0..<(try reader.count(atMost: Slot.count)) {
-      let group = try OwnerGroup(encoded: reader.content())
-      slots += group.slots.count
-      guard slots <= Slot.count else { throw BinaryError("more slots than there are") }
-      ownership += group.records
-    }
-    ownership.sort { $0.slot < $1.slot }
-    return GossipMessage(sender: sender, body: body, members: members, ownership: ownership)
+    return GossipMessage(sender: sender, body: body, members: members, ownership: try reader.ownership())
   }
 
   private static func decodeBody(_ kind: Kind, _ content: ArraySlice<UInt8>) throws(BinaryError) -> Body {
@@ -107,6 +96,26 @@ extension GossipMessage {
     case .leave: return .leave
     case .gossip: return .gossip
     }
+  }
+}
+
+extension BinaryReader {
+  /// Records of slots, in order.
+  public mutating func ownership() throws(BinaryError) -> [SlotRecord] {
+    var records: [SlotRecord] = []
+    for _ in 0..<(try count(atMost: Slot.count)) {
+      records += try OwnerGroup(encoded: content()).records
+      guard records.count <= Slot.count else { throw BinaryError("more slots than there are") }
+    }
+    return records.sorted { $0.slot < $1.slot }
+  }
+}
+
+extension BinaryWriter {
+  public mutating func write(ownership: [SlotRecord]) {
+    let groups = Self.groups(of: ownership)
+    write(count: groups.count)
+    for group in groups { write(bytes: group.encode()) }
   }
 
   private static func groups(of records: [SlotRecord]) -> [OwnerGroup] {

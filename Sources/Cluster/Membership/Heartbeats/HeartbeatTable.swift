@@ -50,11 +50,16 @@ public struct HeartbeatResponse: Sendable, Equatable {
   public let latency: Duration
   /// The node's `StoreVerifier.isOnCopy`.
   public let isOnCopy: Bool
+  /// All rows of the store, for a gateway. Nodes up to 0.5.0 send none.
+  public let slots: [SlotRecord]
 
-  public init(requestedAt: MonotonicTime, table: HeartbeatTable, latency: Duration, isOnCopy: Bool) {
+  public init(
+    requestedAt: MonotonicTime, table: HeartbeatTable, latency: Duration, isOnCopy: Bool, slots: [SlotRecord] = []
+  ) {
     self.requestedAt = requestedAt
     self.table = table
     self.latency = latency
     self.isOnCopy = isOnCopy
+    self.slots = slots
   }
 }

@@ -11,6 +11,8 @@ public struct StoreLatencyMonitor: Sendable {
   private static let window = Duration.seconds(2)
   /// The time without slots doubles with each relapse within the upper bound.
   private static let backoffRange = Duration.seconds(10)...Duration.seconds(600)
+  /// In a larger cluster a sample stands for all, because each response costs the store a write.
+  private static let maxCompared = 8
 
   private var writes: [(startedAt: MonotonicTime, latency: Duration)] = []
   private var pendingSince: MonotonicTime?
@@ -27,6 +29,17 @@ public struct StoreLatencyMonitor: Sendable {
 
   /// Whether the peers' latencies are needed.
   public var isComparing: Bool { isYielding || minLatency > Self.slowLatency }
+
+  /// The nodes to request heartbeats from. They are spread over all names, which often follow zones.
+  public func comparedNodes(in view: ClusterView) -> [NodeID] {
+    let takers = Self.takers(in: view)
+    let (count, first) = (min(takers.count, Self.maxCompared), takers.partitioningIndex { $0 > view.me })
+    return (0..<count).map { takers[(first + $0 * takers.count / count) % takers.count] }
+  }
+
+  private static func takers(in view: ClusterView) -> [NodeID] {
+    view.live.filter { $0.node != view.me && $0.member.weight > 0 }.map(\.node)
+  }
 
   public mutating func beginWrite(now: MonotonicTime) { pendingSince = now }
 
@@ -52,15 +65,15 @@ public struct StoreLatencyMonitor: Sendable {
   public mutating func decide(view: ClusterView, now: MonotonicTime) -> Bool {
     peers = peers.filter { now - $0.value.requestedAt <= Self.window * 2 }
     let nodes = view.live.filter(\.member.isNode)
-    let takers = nodes.filter { $0.node != view.me && $0.member.weight > 0 }
+    let (takers, compared) = (Self.takers(in: view), comparedNodes(in: view))
     func count(fasterThan limit: Duration) -> Int {
-      takers.count { peers[$0.node].map { $0.latency < limit } ?? false }
+      compared.count { peers[$0].map { $0.latency < limit } ?? false } * takers.count / max(1, compared.count)
     }
     if isYielding {
       // Half the thresholds, so that a node near them does not flap.
       let isSlow = maxLatency > Self.slowLatency / 2 && count(fasterThan: maxLatency * 2 / Self.slowFactor) > 0
       // A slow node is better than none that can write.
-      guard !takers.contains(where: { peers[$0.node] != nil }) || (!isSlow && now - changedAt >= backoff) else {
+      guard !takers.contains(where: { peers[$0] != nil }) || (!isSlow && now - changedAt >= backoff) else {
         return false
       }
     } else {

@@ -29,6 +29,9 @@ public struct StoreProxy: Sendable {
     for node in dialed.keys where !verifier.isForeign(node) { verifier.markVerified(node) }
   }
 
+  /// The node whose store counts as the gateway's.
+  public var node: NodeID? { current?.node }
+
   /// The nodes to send a heartbeat request to, in place of a read.
   public mutating func nodesToRead(now: MonotonicTime) -> [NodeID] {
     if let current, now - current.respondedAt <= deadlines.heartbeatFresh { return [current.node] }

@@ -25,6 +25,9 @@ public struct StoreVerifier: Sendable {
     var watchedSince: MonotonicTime?
   }
 
+  /// A slow store makes all heartbeats late. If each process then asked all nodes, it would become slower still.
+  private static let maxRequests = 4
+
   private let deadlines: Deadlines
   /// The connected nodes, and whether each supports heartbeat requests. Those up to 0.3.0 do not.
   private var peers: [NodeID: Bool] = [:]
@@ -88,14 +91,19 @@ public struct StoreVerifier: Sendable {
       if table != nil { markVerified(node) }
     }
     (table, tableReadAt) = (new, startedAt)
-    return peers.keys.sorted().compactMap { node in
-      judge(node)
-      guard peers[node] == true, isInDoubt(node), let last = evidence[node]?.requestedAt,
-        now - last >= deadlines.verificationInterval / 2
-      else { return nil }
-      evidence[node]?.requestedAt = now
-      return .request(from: node)
-    }
+    for node in peers.keys { judge(node) }
+    let due = nodesToRequest(now: now)
+    for node in due { evidence[node]?.requestedAt = now }
+    return due.map { .request(from: $0) }
+  }
+
+  /// Those that have waited longest. Once one peer is foreign, others probably are, and all are asked.
+  private func nodesToRequest(now: MonotonicTime) -> [NodeID] {
+    let cutoff = now - deadlines.verificationInterval / 2
+    let due = evidence.filter { peers[$0.key] == true && isInDoubt($0.key) && $0.value.requestedAt <= cutoff }
+      .sorted { ($0.value.requestedAt, $0.key) < ($1.value.requestedAt, $1.key) }.map(\.key)
+    let recent = evidence.values.count { $0.requestedAt > cutoff }
+    return hasForeignPeers ? due : Array(due.prefix(max(0, Self.maxRequests - recent)))
   }
 
   private mutating func judge(_ node: NodeID) {

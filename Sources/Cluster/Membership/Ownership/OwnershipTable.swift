@@ -12,6 +12,9 @@ extension SlotRecord {
 /// A claim is gossiped only after it was committed. So a read of the store that began after some news was received is
 /// at least as recent, and its rows replace older entries even if their epoch is lower, as in a restored store. If the
 /// read began before, the higher epoch wins.
+///
+/// A record that the store has refuted in this way is not believed again. Otherwise members that have not read the store
+/// yet would keep infecting those that have.
 public struct OwnershipTable: Sendable {
   private struct Entry {
     var epoch = Epoch.zero
@@ -23,6 +26,11 @@ public struct OwnershipTable: Sendable {
   /// The same by owner.
   private var owned: [NodeID: Set<Slot>] = [:]
 
+  /// The owner before the present entry of each slot.
+  private var previousOwners = [NodeID?](repeating: nil, count: Slot.count)
+  private var refuted: [Slot: [SlotRecord]] = [:]
+  private static let maxRefutedPerSlot = 4
+
   public init() {}
 
   public subscript(slot: Slot) -> SlotRecord {
@@ -33,11 +41,15 @@ public struct OwnershipTable: Sendable {
   public func owner(of slot: Slot) -> NodeID? { entries[slot.number].owner }
   public func epoch(of slot: Slot) -> Epoch { entries[slot.number].epoch }
 
+  func previousOwner(of slot: Slot) -> NodeID? { previousOwners[slot.number] }
+
   /// When the present entry of a slot was received, claimed or read.
   public func learnedAt(_ slot: Slot) -> MonotonicTime { entries[slot.number].learnedAt }
 
   /// Whether every slot has a known owner.
-  public var isComplete: Bool { entries.allSatisfy { $0.owner != nil } }
+  public var isComplete: Bool { owned.values.reduce(0) { $0 + $1.count } == Slot.count }
+
+  var owners: some Collection<NodeID> { owned.keys }
 
   public func slots(of node: NodeID) -> Set<Slot> { owned[node] ?? [] }
 
@@ -46,10 +58,15 @@ public struct OwnershipTable: Sendable {
     entries.indices.lazy.filter { entries[$0].epoch > .zero }.map { self[Slot($0)] }
   }
 
-  /// Merges a record from a peer or an own claim.
+  /// Merges a record from a peer.
   ///
   /// - Returns: whether it was new.
   public mutating func merge(_ record: SlotRecord, now: MonotonicTime) -> Bool {
+    refuted[record.slot]?.contains(record) != true && merge(own: record, now: now)
+  }
+
+  /// The same for what this node has written itself.
+  mutating func merge(own record: SlotRecord, now: MonotonicTime) -> Bool {
     guard record.overrides(self[record.slot]) else { return false }
     set(record, learnedAt: now)
     return true
@@ -65,8 +82,15 @@ public struct OwnershipTable: Sendable {
       let present = self[row.slot]
       let isTruth = entries[row.slot.number].learnedAt < startedAt
       guard isTruth || row.overrides(present) else { continue }
+      guard present != row else {
+        entries[row.slot.number].learnedAt = startedAt
+        continue
+      }
+      // Records that the store has overtaken lose anyway.
+      let wrong = (refuted[row.slot, default: []] + [present]).filter { $0.overrides(row) }
+      refuted[row.slot] = wrong.isEmpty ? nil : wrong.suffix(Self.maxRefutedPerSlot)
       set(row, learnedAt: startedAt)
-      if present != row { changed.append(row.slot) }
+      changed.append(row.slot)
     }
     return changed
   }
@@ -77,6 +101,7 @@ public struct OwnershipTable: Sendable {
     guard previous != record.owner else { return }
     if let owner = record.owner { owned[owner, default: []].insert(record.slot) }
     guard let previous else { return }
+    previousOwners[record.slot.number] = previous
     owned[previous]?.remove(record.slot)
     if owned[previous]?.isEmpty == true { owned[previous] = nil }
   }

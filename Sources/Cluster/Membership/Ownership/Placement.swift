@@ -5,6 +5,11 @@ public import RoomCore
 /// Each pair of node and slot has a fixed number `u` between 0 and 1, and a slot belongs to the node with the smallest
 /// −log₂(u) / weight. A new node only takes slots for itself, and the slots of a lost node are divided among the others
 /// in proportion to their weights; no other slot moves. Nodes count by their stable name, so a restart changes nothing.
+///
+/// Chance alone gives the busiest of 100 nodes 1.75 times its share. So the *bounded* form takes all pairs in the order of
+/// their scores, and gives a node a free slot only until it has 1.03 times its share, rounded up. The price is that a join
+/// or a loss also moves some slots between other nodes.
+///
 /// The arithmetic uses integers, so that every process gets the same result.
 /// Source: D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates", 1998; the weights after C.
 /// Schindelhauer, G. Schomaker, "Weighted distributed hash tables", 2005 (logarithmic method).
@@ -21,16 +26,38 @@ public struct Placement: Sendable, Equatable {
     }
   }
 
+  /// A node and a slot, ordered by distance / weight, then by the node's name, then by slot.
+  private struct Pair: Comparable {
+    let distance: UInt64
+    let weight: UInt64
+    let candidate: Int
+    let slot: Int
+
+    static func < (left: Pair, right: Pair) -> Bool {
+      // Each product is below 2³⁹ · 2¹⁶.
+      (left.distance * right.weight, left.candidate, left.slot) < (
+        right.distance * left.weight, right.candidate, right.slot
+      )
+    }
+  }
+
+  private static let maxPercentOfShare = 103
+
   /// Sorted by name, without nodes of weight 0.
   public let candidates: [Candidate]
+  public let isBounded: Bool
+  /// For each candidate and slot.
+  private let distances: [[UInt64]]
   /// For each slot an index into `candidates`; empty without candidates.
   private let choices: [Int]
 
-  public init(over nodes: [Candidate]) {
-    let candidates = Self.ordered(nodes)
-    self.candidates = candidates
-    choices =
-      candidates.isEmpty ? [] : Slot.all.map { slot in Self.choice(for: slot, among: candidates) }
+  /// - Parameter previous: saves computing the distances of its candidates again, and does not change the result.
+  public init(over nodes: [Candidate], isBounded: Bool = false, reusing previous: Placement? = nil) {
+    candidates = Self.ordered(nodes)
+    self.isBounded = isBounded
+    let known = Dictionary(zip(previous?.candidates.map(\.name) ?? [], previous?.distances ?? [])) { first, _ in first }
+    distances = candidates.map { node in known[node.name] ?? Slot.all.map { Self.distance(of: node.name, to: $0) } }
+    choices = candidates.isEmpty ? [] : Self.assign(distances, weights: candidates.map(\.weight), isBounded: isBounded)
   }
 
   static func ordered(_ nodes: [Candidate]) -> [Candidate] {
@@ -42,20 +69,36 @@ public struct Placement: Sendable, Equatable {
     choices.isEmpty ? nil : candidates[choices[slot.number]].node
   }
 
-  private static func choice(for slot: Slot, among candidates: [Candidate]) -> Int {
-    var best = 0
-    var bestDistance = UInt64.max
-    for (index, candidate) in candidates.enumerated() {
-      let distance = distance(of: candidate.name, to: slot)
-      // distance / weight < bestDistance / bestWeight; each side is below 2³⁹ · 2¹⁶. The first name wins a tie.
-      let isCloser =
-        index == 0 || distance * UInt64(candidates[best].weight) < bestDistance * UInt64(candidate.weight)
-      if isCloser {
-        best = index
-        bestDistance = distance
+  func slots(of node: NodeID) -> [Slot] {
+    guard let index = candidates.firstIndex(where: { $0.node == node }) else { return [] }
+    return choices.indices.filter { choices[$0] == index }.map { Slot($0) }
+  }
+
+  /// Only each slot's best pair is queued. Its next one is looked for when that node turns out to be full.
+  private static func assign(_ distances: [[UInt64]], weights: [Int], isBounded: Bool) -> [Int] {
+    let total = weights.reduce(0, +) * 100
+    var capacities = weights.map { isBounded ? (Slot.count * $0 * maxPercentOfShare + total - 1) / total : Slot.count }
+    func bestPair(of slot: Int) -> Pair {
+      var best: Pair?
+      for index in weights.indices where capacities[index] > 0 {
+        let pair = Pair(distance: distances[index][slot], weight: UInt64(weights[index]), candidate: index, slot: slot)
+        best = min(best ?? pair, pair)
+      }
+      guard let best else { preconditionFailure("weights of \(weights) leave no room for slot \(slot)") }
+      return best
+    }
+    var choices = Array(repeating: 0, count: Slot.count)
+    var queue = choices.indices.map(bestPair).sorted(by: >)
+    while let pair = queue.popLast() {
+      if capacities[pair.candidate] > 0 {
+        capacities[pair.candidate] -= 1
+        choices[pair.slot] = pair.candidate
+      } else {
+        let next = bestPair(of: pair.slot)
+        queue.insert(next, at: queue.partitioningIndex { $0 < next })
       }
     }
-    return best
+    return choices
   }
 
   /// −log₂(u), in units of 2⁻³².

@@ -60,7 +60,7 @@ extension SlotGovernor {
     }
     let since = minoritySince ?? now
     minoritySince = since
-    guard now - since >= deadlines.stepDownGrace, !hasSteppedDown else { return [] }
+    guard now - since >= deadlines.stepDownGrace + storeLatency * 2, !hasSteppedDown else { return [] }
     hasSteppedDown = true
     return [.stepDown(.minority(reached: reached.count, fresh: fresh.count), giveUpAll())]
   }
@@ -76,16 +76,17 @@ extension SlotGovernor {
     }
     let others = reading.heartbeats.filter { heartbeat in
       guard heartbeat.name != name, newest[heartbeat.name] == heartbeat else { return false }
-      guard age(of: heartbeat, reading: reading, now: now) <= deadlines.heartbeatFresh else { return false }
+      guard age(of: heartbeat, reading: reading, now: now) <= maxFreshAge else { return false }
       guard let entry = view[heartbeat.node], entry.isGone, !entry.status.isLive else { return true }
       let writtenAt = reading.startedAt - heartbeat.age
-      return entry.status == .dead && writtenAt > entry.since + deadlines.readingBound
+      return entry.status == .dead && writtenAt > entry.since + deadlines.readingBound + storeLatency
     }
     return (others.map(\.node) + [me]).sorted()
   }
 
   func age(of heartbeat: StoreReading.Heartbeat, reading: StoreReading, now: MonotonicTime) -> Duration {
-    heartbeat.age + (now - reading.startedAt)
+    // While the next reading is under way, nothing is known of later heartbeats.
+    heartbeat.age + max(.zero, now - reading.endedAt - storeLatency)
   }
 
   /// Whether a node has not written for so long that its slots may be claimed even if it lives.
@@ -96,7 +97,7 @@ extension SlotGovernor {
   ) -> Bool {
     guard let storeIsWellSince, now - storeIsWellSince >= observed else { return false }
     guard let heartbeat = reading[node] else {
-      return since.map { now - $0 > deadlines.heartbeatDead } ?? true
+      return since.map { now - $0 > deadlines.heartbeatDead + storeLatency * 2 + storeLatency * 2 } ?? true
     }
     return age(of: heartbeat, reading: reading, now: now) > deadlines.heartbeatDead
   }
@@ -117,9 +118,11 @@ extension SlotGovernor {
       }
       return Placement.Candidate(node: member.node, name: member.name, weight: member.weight)
     }
-    guard Placement.ordered(candidates) != placement.candidates else { return }
-    placement = Placement(over: candidates)
-    forgetMoves()
+    let hasOtherNodes = Placement.ordered(candidates) != placement.candidates
+    guard hasOtherNodes || reading.isPlacementBounded != placement.isBounded else { return }
+    placement = Placement(over: candidates, isBounded: reading.isPlacementBounded, reusing: placement)
+    placedAt = now
+    if hasOtherNodes { forgetMoves() }
   }
 
   mutating func forgetMoves() {
@@ -132,11 +135,12 @@ extension SlotGovernor {
     reservations[slot]?.node ?? (pins.contains(slot) ? me : placement.owner(of: slot))
   }
 
-  // MARK: Hand-off
+  /// The slots that this node should own, in order.
+  var wantedSlots: [Slot] {
+    pins.isEmpty && reservations.isEmpty ? placement.slots(of: me) : Slot.all.filter { wantedOwner(of: $0) == me }
+  }
 
-  /// How many nodes hand off slots at the same time. A draining node is the only one; to a new node all others hand
-  /// off.
-  var giverCount: Int { isDraining ? 1 : max(1, placement.candidates.count - 1) }
+  // MARK: Hand-off
 
   var pauseBetweenHandOffs: Duration { deadlines.handOffInterval * giverCount }
 
@@ -156,34 +160,40 @@ extension SlotGovernor {
       let all = giveUpAll()
       return all.isEmpty ? [] : [.release(all)]
     }
+    let unwanted = heldSlots.filter { wantedOwner(of: $0.slot) != me }
+    guard !unwanted.isEmpty else { return [] }
+    if !isDraining {
+      // Each node gets a part of the rate that is proportional to what it has to give.
+      let misplaced = Slot.all.count { ownership.owner(of: $0) != placement.owner(of: $0) }
+      giverCount = max(1, min((misplaced + unwanted.count / 2) / unwanted.count, placement.candidates.count - 1))
+    }
+    // A dead node's slots go first, and all nodes get the time to compute the same placement.
+    let isSettling = placement.isBounded && !isDraining && now - placedAt < deadlines.rebalanceDelay + storeLatency
     var directives: [SlotDirective] = []
     let atOnce = max(1, deadlines.handOffsAtOnce / giverCount)
     handOffNotBefore = max(handOffNotBefore, now - pauseBetweenHandOffs * atOnce)
-    let takers = placement.candidates.map(\.node).filter { canTake($0, view, reading: reading, now: now) }
-    guard !takers.isEmpty else { return [] }
-    for number in held.indices {
-      let isPaused = handOffNotBefore > now
-      guard handingOff.count < atOnce else { break }
-      guard let holding = held[number] else { continue }
-      let slot = Slot(number)
+    for record in unwanted where handingOff.count < atOnce {
+      let slot = record.slot
       // A move by an operator is done at once, because it expires soon.
-      if isPaused, reservations[slot] == nil { continue }
-      guard let next = wantedOwner(of: slot), next != me, takers.contains(next), !isLeftAlone(slot, now: now),
-        handingOff[slot] == nil
+      if isSettling || handOffNotBefore > now, reservations[slot] == nil { continue }
+      guard let next = wantedOwner(of: slot), canTake(next, view, reading: reading, now: now),
+        !isLeftAlone(slot, now: now), handingOff[slot] == nil
       else { continue }
       handOffNotBefore = handOffNotBefore + pauseBetweenHandOffs
-      handingOff[slot] = HandOff(epoch: holding.epoch)
-      directives.append(.handOff(SlotRecord(slot: slot, epoch: holding.epoch, owner: me), to: next))
+      handingOff[slot] = HandOff(epoch: record.epoch)
+      directives.append(.handOff(record, to: next))
     }
     return directives
   }
 
   /// Whether another node will be able to claim a slot that is handed to it.
-  private func canTake(_ node: NodeID, _ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> Bool {
-    guard node != me, let entry = view[node], entry.status == .alive else { return false }
+  func canTake(_ node: NodeID, _ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> Bool {
+    guard node != me, let entry = view[node], entry.status == .alive, entry.record.member.weight > 0 else {
+      return false
+    }
     guard isDraining || now - entry.since >= deadlines.rebalanceDelay else { return false }
     guard let heartbeat = reading[node] else { return false }
-    return age(of: heartbeat, reading: reading, now: now) <= deadlines.heartbeatFresh
+    return age(of: heartbeat, reading: reading, now: now) <= maxFreshAge
   }
 
   // MARK: Claim
@@ -194,9 +204,8 @@ extension SlotGovernor {
     guard claiming.isEmpty else { return [] }
     // Computed once per owner.
     var answers: [NodeID: Bool] = [:]
-    for number in held.indices where held[number] == nil && claiming.count < deadlines.claimsAtOnce {
-      let slot = Slot(number)
-      guard wantedOwner(of: slot) == me, !isLeftAlone(slot, now: now) else { continue }
+    for slot in wantedSlots + orphansToAdopt(now: now) where held[slot.number] == nil {
+      guard claiming.count < deadlines.claimsAtOnce, !isLeftAlone(slot, now: now) else { continue }
       let known = ownership[slot]
       if let owner = known.owner {
         let answer = answers[owner] ?? mayTakeFrom(owner, view, reading: reading, now: now)
@@ -207,6 +216,28 @@ extension SlotGovernor {
     }
     claimsMade += claiming.count
     return claiming.isEmpty ? [] : [.claim(claiming)]
+  }
+
+  mutating func findOrphans(_ view: ClusterView, _ ownership: OwnershipTable, now: MonotonicTime) {
+    // A minority takes live owners for dead.
+    guard minoritySince == nil else {
+      orphans = [:]
+      return
+    }
+    var slots = ownership.owners.filter { view[$0]?.status.isLive != true }.flatMap(ownership.slots)
+    if !ownership.isComplete { slots += Slot.all.filter { ownership.owner(of: $0) == nil } }
+    orphans = Dictionary(uniqueKeysWithValues: slots.map { ($0, orphans[$0] ?? now) })
+  }
+
+  /// Each timeout it is another node's turn, in case that one cannot claim either.
+  private func orphansToAdopt(now: MonotonicTime) -> [Slot] {
+    guard !orphans.isEmpty, let rank = placement.candidates.firstIndex(where: { $0.node == me }) else { return [] }
+    let timeout = deadlines.orphanTimeout + storeLatency * 2
+    return orphans.filter { slot, since in
+      guard now - since >= timeout, reservations[slot] == nil, wantedOwner(of: slot) != me else { return false }
+      return (slot.number + Int((now - since) / timeout)) % placement.candidates.count == rank
+    }
+    .keys.sorted()
   }
 
   /// Slots that the store assigns to this node although it neither holds nor wants them, after a claim or release with

@@ -8,6 +8,7 @@ public import RoomCore
 ///
 /// - *Claim* a slot that placement gives to this node and whose owner is nobody, an earlier run of this node, dead by
 ///   gossip, or without a heartbeat for long.
+/// - *Adopt* a slot that has stayed without a live owner, whatever placement says.
 /// - *Hand off* a slot that placement gives to another live node, a few at a time.
 /// - *Step down* from all slots when this node does not reach a majority of the nodes that write heartbeats. Until it
 ///   reaches one again it claims nothing. Others may claim its slots once gossip says that it is dead, even if its
@@ -53,6 +54,12 @@ public struct SlotGovernor: Sendable {
   var handingOff: [Slot: HandOff] = [:]
   /// The earliest time of the next hand-off.
   var handOffNotBefore = MonotonicTime.zero
+  /// By how much this node divides the cluster's rate of hand-offs, because others hand off at the same time.
+  var giverCount = 1
+  /// Since when slots have been without a live owner.
+  var orphans: [Slot: MonotonicTime] = [:]
+  /// When a slot was last claimed or handed off.
+  var progressAt = MonotonicTime.distantPast
   /// The rate of a drain, in rooms per second.
   var roomsDrainedPerSecond = 0.0
   /// Slots that an operator is moving to another node.
@@ -61,6 +68,10 @@ public struct SlotGovernor: Sendable {
   var pins: Set<Slot> = []
 
   var reading: StoreReading?
+  /// Of the last readings.
+  private var latencies: [Duration] = []
+  /// The longest of them. Limits on ages grow by it, so that a slow store delays decisions but does not prevent them.
+  private(set) var storeLatency = Duration.zero
   /// Since when reads have come without a gap and have contained recent heartbeats of this node. Only then does an old
   /// heartbeat mean that the other node is at fault, and not the store.
   var storeIsWellSince: MonotonicTime?
@@ -69,6 +80,7 @@ public struct SlotGovernor: Sendable {
   var returnedAt: MonotonicTime?
   /// Where the slots should be, as of the last `decide`.
   public internal(set) var placement = Placement(over: [])
+  var placedAt = MonotonicTime.distantPast
   public internal(set) var hasSteppedDown = false
   public internal(set) var isDraining = false
   var hasSaidDrained = false
@@ -127,11 +139,13 @@ public struct SlotGovernor: Sendable {
   /// The store was read. Its slots must already be in the table for `decide`.
   public mutating func take(_ reading: StoreReading) {
     guard reading.startedAt >= self.reading?.startedAt ?? reading.startedAt else { return }
-    let longestGap = deadlines.freshness + deadlines.readingInterval
-    let isRegular = self.reading.map { reading.startedAt - $0.startedAt <= longestGap } ?? false
-    let isWritable = reading[me].map { $0.age <= deadlines.heartbeatFresh } ?? false
+    let longestGap = deadlines.freshness + deadlines.readingInterval + storeLatency * 2
+    let isRegular = self.reading.map { reading.endedAt - $0.endedAt <= longestGap } ?? false
+    latencies = latencies.suffix(3) + [reading.latency]
+    storeLatency = latencies.reduce(.zero, max)
+    let isWritable = reading[me].map { $0.age <= maxFreshAge } ?? false
     if !isRegular || !isWritable { storeIsWellSince = nil }
-    if isWritable { storeIsWellSince = storeIsWellSince ?? reading.startedAt }
+    if isWritable { storeIsWellSince = storeIsWellSince ?? reading.endedAt }
     self.reading = reading
   }
 
@@ -148,6 +162,7 @@ public struct SlotGovernor: Sendable {
         contend(intent.slot, now: now)
         continue
       }
+      progressAt = now
       if mayHold {
         held[intent.slot.number] = Holding(epoch: epoch, since: now)
       } else {
@@ -167,6 +182,7 @@ public struct SlotGovernor: Sendable {
   ) {
     let isPresent = handingOff[slot]?.epoch == epoch
     if released {
+      progressAt = now
       if held[slot.number]?.epoch == epoch { held[slot.number] = nil }
       if isPresent { handingOff[slot]?.releasedAt = now }
       handOffNotBefore = handOffNotBefore + max(.zero, timeToMove(rooms) - pauseBetweenHandOffs)
@@ -183,7 +199,7 @@ public struct SlotGovernor: Sendable {
     isDraining = true
     roomsDrainedPerSecond = max(
       deadlines.roomsHandedOffPerSecond, Double(rooms) / (deadlines.drainTarget / .seconds(1)))
-    handOffNotBefore = .zero
+    (handOffNotBefore, giverCount) = (.zero, 1)
     forgetMoves()
   }
 
@@ -213,6 +229,13 @@ public struct SlotGovernor: Sendable {
     return [.stepDown(.slowStore, giveUpAll())]
   }
 
+  /// The store has lost commits, perhaps this node's claims, whose epochs others would then win too. So it holds nothing
+  /// until it has read the store and claimed again.
+  public mutating func storeLostCommits() -> [SlotDirective] {
+    (reading, storeIsWellSince) = (nil, nil)
+    return giveUpAll().map { .lost($0.slot, at: $0.epoch) }
+  }
+
   /// A later run of this node exists, according to `Swim`.
   public mutating func supersede() -> [SlotDirective] {
     isSuperseded = true
@@ -227,12 +250,13 @@ public struct SlotGovernor: Sendable {
     guard !isSuperseded, let reading else { return [] }
     var directives = losses(ownership, reading: reading, now: now)
     if let yieldedAt {
-      // The release may have failed, and a slow node's readings are never fresh.
+      // The release may have failed.
       if reading.startedAt - yieldedAt > deadlines.heartbeatDead { directives += strays(ownership, now: now) }
-    } else if isFreshReading(now: now) {
+    } else if isUsable(reading, now: now) {
       directives += judgeMajority(view, reading: reading, now: now)
       computePlacement(view, reading: reading, now: now)
       if !reservations.isEmpty { reservations = reservations.filter { now < $0.value.until } }
+      findOrphans(view, ownership, now: now)
       if !hasSteppedDown {
         directives += handOffs(view, ownership, reading: reading, now: now)
         directives += strays(ownership, now: now)
@@ -248,7 +272,19 @@ public struct SlotGovernor: Sendable {
     return directives
   }
 
-  func isFreshReading(now: MonotonicTime) -> Bool {
+  /// Whether a change of these slots' owners may need a decision at once.
+  public func isConcerned(with slots: [Slot]) -> Bool {
+    slots.contains { held[$0.number] != nil || handingOff[$0] != nil || wantedOwner(of: $0) == me }
+  }
+
+  /// Unlike a room's read, a decision needs no fresh reading: the store refuses a claim that is outdated.
+  func isUsable(_ reading: StoreReading, now: MonotonicTime) -> Bool {
+    now - reading.endedAt <= deadlines.freshness + storeLatency
+  }
+
+  var maxFreshAge: Duration { deadlines.heartbeatFresh + storeLatency }
+
+  private func isFreshReading(now: MonotonicTime) -> Bool {
     guard let reading else { return false }
     return now - reading.startedAt <= deadlines.freshness
   }

@@ -18,12 +18,25 @@ public struct StoreReading: Sendable, Equatable {
 
   /// Before the read began. Everything committed until then is included.
   public let startedAt: MonotonicTime
+  public let endedAt: MonotonicTime
   public let slots: [SlotRecord]
   /// Sorted by node id.
   public let heartbeats: [Heartbeat]
+  /// How much older than usual heartbeats may be because the store is slow.
+  let latency: Duration
+  /// Whether the store's feature level says that all nodes use `Placement` with its bound.
+  let isPlacementBounded: Bool
 
-  public init(startedAt: MonotonicTime, slots: [SlotRecord], heartbeats: [Heartbeat]) {
+  /// - Parameter writeLatency: of this node's last heartbeat.
+  public init(
+    startedAt: MonotonicTime, endedAt: MonotonicTime? = nil, slots: [SlotRecord], heartbeats: [Heartbeat],
+    writeLatency: Duration = .zero, isPlacementBounded: Bool = false
+  ) {
     self.startedAt = startedAt
+    self.endedAt = endedAt ?? startedAt
+    // A heartbeat ages while it is committed, and again while the next one is.
+    latency = max(self.endedAt - startedAt, writeLatency * 2)
+    self.isPlacementBounded = isPlacementBounded
     self.slots = slots
     self.heartbeats = heartbeats.sorted { $0.node < $1.node }
   }

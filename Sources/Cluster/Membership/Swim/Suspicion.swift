@@ -14,10 +14,14 @@ public struct SuspicionTimer: Hashable, Sendable {
   ///   - accusers: the number of members that suspect it, at least 1.
   ///   - members: the number of live members, this node and the suspect included.
   ///   - localHealth: 0 for a healthy node. The timeout is multiplied by `1 + localHealth`.
-  public func deadline(accusers: Int, members: Int, localHealth: Int, _ deadlines: Deadlines) -> MonotonicTime {
+  ///   - slowdown: by how much round trips extend a probe. A refutation takes about three of those to spread.
+  public func deadline(
+    accusers: Int, members: Int, localHealth: Int, slowdown: Double = 1, _ deadlines: Deadlines
+  ) -> MonotonicTime {
     let timeout = Self.timeout(
       confirmations: accusers - 1, wanted: min(deadlines.confirmations, members - 2), deadlines)
-    let scaled = timeout * Deadlines.sizeFactor(members: members) * (1 + localHealth)
+    let spreading = deadlines.probeInterval * 3 * (slowdown - 1)
+    let scaled = (timeout * (1 + localHealth) + spreading) * Deadlines.sizeFactor(members: members)
     return min(startedAt + scaled, refusedUntil ?? .distantFuture)
   }
 

@@ -5,9 +5,11 @@ extension Swim {
   /// Sends a round of gossip, if there is news and the last round was long enough ago.
   mutating func spreadNews(now: MonotonicTime, _ directives: inout [SwimDirective]) {
     guard isRunning, now >= nextGossipAt, !memberNews.isEmpty || !ownershipNews.isEmpty else { return }
-    nextGossipAt = now + deadlines.gossipInterval
-    let live = peers.filter(\.isLive).map(\.record.member)
-    for member in generator.sample(deadlines.gossipFanout, of: live) { send(.gossip, to: member, &directives) }
+    nextGossipAt = now + deadlines.gossipInterval * slowdown()
+    let live = livePeers
+    for index in generator.sample(deadlines.gossipFanout, of: live) {
+      send(.gossip, to: peers[index].record.member, &directives)
+    }
     // Nobody to tell; a new member gets the full state.
     if live.isEmpty {
       memberNews = Dissemination()
@@ -19,14 +21,15 @@ extension Swim {
   /// members that cannot be reached.
   mutating func exchangeStates(now: MonotonicTime, _ directives: inout [SwimDirective]) {
     if now >= nextPushPullAt {
-      nextPushPullAt = now + (ownership.isComplete ? deadlines.pushPullInterval : deadlines.reconnectInterval)
+      nextPushPullAt = now + deadlines.pushPullInterval
+      if !ownership.isComplete { ownerIsMissing(now: now) }
       if let member = peers.filter(\.isLive).map(\.record.member).randomElement(using: &generator) {
         sendState(.pushPull, to: member.address, node: member.node, &directives)
       }
     }
     if now >= nextReconnectAt {
       nextReconnectAt = now + deadlines.reconnectInterval
-      let lost = unreachedAddresses
+      let lost = unreachedAddresses(now: now)
       for address in hasJoined ? generator.sample(1, of: lost) : lost {
         sendState(.pushPull, to: address, node: nil, &directives)
       }
@@ -34,10 +37,12 @@ extension Swim {
   }
 
   /// Addresses of seeds and dead members, in order. Members that were restarted are left out.
-  private var unreachedAddresses: [PeerAddress] {
+  func unreachedAddresses(now: MonotonicTime) -> [PeerAddress] {
     let live = peers.filter(\.isLive).map(\.record.member) + [own.member]
     let names = Set(live.map(\.name))
-    let dead = peers.map(\.record).filter { $0.status == .dead && !names.contains($0.member.name) }
+    let hasLiveNode = peers.contains { $0.isLive && $0.record.member.isNode }
+    let dead = peers.filter { !hasLiveNode || (!$0.isHearsay && now - $0.since < deadlines.redialTimeout) }
+      .map(\.record).filter { $0.status == .dead && !names.contains($0.member.name) }
     return Set(seeds + dead.map(\.member.address)).subtracting(live.map(\.address)).sorted()
   }
 
@@ -72,8 +77,11 @@ extension Swim {
   mutating func sendState(
     _ body: GossipMessage.Body, to address: PeerAddress, node: NodeID?, _ directives: inout [SwimDirective]
   ) {
+    // The recipient must learn what is said about its own name.
+    let name = node.flatMap(record)?.member.name
+    let told = peers.filter { !$0.isHearsay || $0.record.member.name == name || $0.record.member.address == address }
     let message = GossipMessage(
-      sender: own, body: body, members: peers.prefix(GossipMessage.maxMembers).map(\.record),
+      sender: own, body: body, members: told.prefix(GossipMessage.maxMembers).map(\.record),
       ownership: ownership.records)
     directives.append(.send(message, to: address, node: node))
   }

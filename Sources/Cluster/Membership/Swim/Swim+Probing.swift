@@ -3,13 +3,15 @@ internal import RoomCore
 // Pings, and pings on behalf of others: SWIM §3.1.
 extension Swim {
   mutating func startProbes(now: MonotonicTime, _ directives: inout [SwimDirective]) {
-    let due = urgent
-    urgent = []
-    for node in due.prefix(Self.maxUrgentProbes) {
+    while !urgent.isEmpty, budget.allows(.urgentProbe) {
+      let node = urgent.removeFirst()
+      guard let record = index(of: node).map({ peers[$0].record }), record.status.isLive, !isConfirmed(record),
+        !isProbing(node), budget.spend(.urgentProbe)
+      else { continue }
       startProbe(of: node, isIndirectAtOnce: false, now: now, &directives)
     }
     guard now >= nextProbeAt else { return }
-    nextProbeAt = now + deadlines.probeInterval * (1 + localHealth)
+    nextProbeAt = now + deadlines.probeInterval * max(pace, Double(1 + localHealth))
     if let node = nextInRound() { startProbe(of: node, isIndirectAtOnce: false, now: now, &directives) }
   }
 
@@ -24,17 +26,22 @@ extension Swim {
     return nil
   }
 
+  private func isProbing(_ node: NodeID) -> Bool { probes.contains { $0.target == node } }
+
   mutating func startProbe(
     of node: NodeID, isIndirectAtOnce: Bool, now: MonotonicTime, _ directives: inout [SwimDirective]
   ) {
     guard let index = index(of: node), peers[index].isLive else { return }
-    guard isIndirectAtOnce || !probes.contains(where: { $0.target == node }) else { return }
+    guard isIndirectAtOnce || !isProbing(node) else { return }
     lastSequence += 1
+    roundTrips.sent(lastSequence, now: now)
+    let factor = slowdown(peers[index].roundTrip) + Double(localHealth)
     probes.append(
       Probe(
         sequence: lastSequence, target: node, wasAlive: peers[index].record.status == .alive,
-        indirectAt: isIndirectAtOnce ? now : now + deadlines.pingTimeout * (1 + localHealth),
-        endsAt: now + deadlines.probeInterval * (1 + localHealth)))
+        isConnecting: !isIndirectAtOnce && now < peers[index].connectingUntil,
+        startedAt: now, indirectAt: isIndirectAtOnce ? now : now + deadlines.pingTimeout * factor,
+        endsAt: now + deadlines.probeInterval * factor))
     send(.ping(sequence: lastSequence, target: node), to: peers[index].record.member, &directives)
     if isIndirectAtOnce { askHelpers(probes.count - 1, &directives) }
   }
@@ -43,9 +50,15 @@ extension Swim {
     for position in probes.indices where !probes[position].isIndirect && now >= probes[position].indirectAt {
       askHelpers(position, &directives)
     }
+    for (position, probe) in probes.enumerated() where now >= probe.endsAt {
+      // If nobody responds, everything may just have become slow. Late acks will show that.
+      let factor = max(slowdown(), probe.isUnwitnessed && probe.wasAlive ? 3 : 1)
+      probes[position].endsAt = max(
+        probe.endsAt, probe.startedAt + deadlines.probeInterval * min(factor, deadlines.maxSlowdown))
+    }
     let ended = probes.filter { now >= $0.endsAt }
     probes.removeAll { now >= $0.endsAt }
-    for probe in ended {
+    for probe in ended where !probe.isConnecting {
       guard let index = index(of: probe.target), peers[index].isLive else { continue }
       // Silent helpers mean that this node or they are cut off. A direct probe will show which.
       if probe.wasAlive && !probe.silentHelpers.isEmpty { worsenLocalHealth() }
@@ -57,14 +70,17 @@ extension Swim {
   private mutating func askHelpers(_ position: Int, _ directives: inout [SwimDirective]) {
     probes[position].isIndirect = true
     let probe = probes[position]
-    guard let target = index(of: probe.target) else { return }
+    guard !probe.isConnecting, let target = index(of: probe.target) else { return }
     let address = peers[target].record.member.address
-    let others = peers.filter { $0.record.status == .alive && $0.record.node != probe.target }.map(\.record.member)
-    let helpers = generator.sample(deadlines.indirectPings, of: others)
+    let others = peers.indices.filter {
+      $0 != target && peers[$0].record.status == .alive && peers[$0].connectingUntil <= lastEventAt
+    }
+    let helpers = generator.sample(deadlines.indirectPings, of: others).map { peers[$0].record.member }
     for helper in helpers {
       send(
         .pingRequest(sequence: probe.sequence, target: probe.target, address: address), to: helper, &directives)
     }
+    probes[position].isUnwitnessed = helpers.count > 1
     probes[position].silentHelpers = helpers.map(\.node)
   }
 
@@ -73,16 +89,19 @@ extension Swim {
     let sender = message.sender.member
     switch message.body {
     case .ping(let sequence, _):
-      send(.ack(sequence: sequence, target: me), to: sender, &directives)
+      if budget.spend(.ack) { send(.ack(sequence: sequence, target: me), to: sender, &directives) }
     case .ack(let sequence, let target):
+      if target == sender.node { measure(sequence, from: target, now: now) }
       acknowledge(sequence, target: target, now: now, &directives)
     case .pingRequest(let sequence, let target, let address):
       relay(sequence, target: target, address: address, for: sender, now: now, &directives)
     case .nack(let sequence):
       guard let position = probes.firstIndex(where: { $0.sequence == sequence }) else { return }
+      probes[position].isUnwitnessed = false
       probes[position].silentHelpers.removeAll { $0 == sender.node }
     case .pushPull:
       hasJoined = true
+      guard budget.spend(.stateResponse) else { return }
       sendState(.pushPullReply, to: sender.address, node: sender.node, &directives)
     case .pushPullReply:
       hasJoined = true
@@ -90,10 +109,21 @@ extension Swim {
       break  // The sender's record says it.
     case .gossip:
       // A member that is considered dead is told, so that it can refute.
-      if let index = index(of: sender.node), !peers[index].isLive, message.sender.status.isLive {
+      if let index = index(of: sender.node), !peers[index].isLive, message.sender.status.isLive,
+        budget.spend(.accusation)
+      {
         send(.gossip, to: sender, &directives)
       }
     }
+  }
+
+  private mutating func measure(_ sequence: UInt64, from node: NodeID, now: MonotonicTime) {
+    // The ack of a member that has been paused or cut off may be of any age.
+    guard let index = index(of: node), peers[index].isLive,
+      let time = roundTrips.acknowledged(sequence, by: node, now: now)
+    else { return }
+    peers[index].roundTrip = time
+    if now - time >= peers[index].since { peers[index].connectingUntil = .distantPast }
   }
 
   private mutating func acknowledge(
@@ -120,15 +150,17 @@ extension Swim {
     _ sequence: UInt64, target: NodeID, address: PeerAddress, for requester: Member, now: MonotonicTime,
     _ directives: inout [SwimDirective]
   ) {
+    guard budget.spend(.relay) else { return }
     guard target != me else {
       return send(.ack(sequence: sequence, target: me), to: requester, &directives)
     }
-    guard relays.count < Self.maxRelays else { return }
     lastSequence += 1
+    roundTrips.sent(lastSequence, now: now)
+    let nackAt = now + deadlines.pingTimeout * slowdown()
     relays.append(
       Relay(
         sequence: lastSequence, target: target, requester: requester.node, requesterAddress: requester.address,
-        requestSequence: sequence, nackAt: now + deadlines.pingTimeout))
+        requestSequence: sequence, nackAt: nackAt, endsAt: nackAt + deadlines.probeInterval * slowdown()))
     send(.ping(sequence: lastSequence, target: target), to: address, node: target, &directives)
   }
 
@@ -140,6 +172,6 @@ extension Swim {
       send(
         .nack(sequence: relay.requestSequence), to: relay.requesterAddress, node: relay.requester, &directives)
     }
-    relays.removeAll { now >= $0.nackAt + deadlines.probeInterval }
+    relays.removeAll { now >= $0.endsAt }
   }
 }

@@ -71,6 +71,8 @@ extension Swim {
     }
     var peer = Peer(record: record, since: now)
     peer.isGone = isGone
+    peer.isHearsay = !record.status.isLive
+    peer.connectingUntil = connectDeadline(now: now)
     if record.status == .suspect { peer.suspicion = SuspicionTimer(startedAt: now) }
     peers.insert(peer, at: peers.partitioningIndex { $0.record.node >= record.node })
     guard record.status.isLive else { return }
@@ -85,7 +87,11 @@ extension Swim {
     let old = peers[index]
     guard record != old.record else { return }
     peers[index].record = record
-    memberNews.add(record.node)
+    // As in memberlist, accusers beyond the needed confirmations are no news.
+    if record.overrides(old.record) || !isConfirmed(old.record) { memberNews.add(record.node) }
+    if record.status.isLive, !old.isLive {
+      (peers[index].isHearsay, peers[index].connectingUntil) = (false, connectDeadline(now: now))
+    }
     let isAnew = record.status != old.record.status
     if isAnew { peers[index].since = now }
     let wasRefused = old.suspicion?.refusedUntil != nil
@@ -93,6 +99,7 @@ extension Swim {
     case .alive:
       peers[index].suspicion = nil
       peers[index].isGone = false
+      if old.suspicion != nil { urgent.removeAll { $0 == record.node } }
       if wasRefused || old.isGone { peers[index].refusalsIgnoredUntil = now + deadlines.refusalDistrust }
       if !old.isLive {
         round.insert(record.node, at: Int.random(in: 0...round.count, using: &generator))
@@ -100,10 +107,11 @@ extension Swim {
     case .suspect:
       if old.suspicion == nil || record.incarnation != old.record.incarnation {
         peers[index].suspicion = SuspicionTimer(startedAt: now)
+        // A direct probe confirms the suspicion sooner, and informs the suspect.
+        let isConfirmer = Int.random(in: 0..<liveCount, using: &generator) < deadlines.confirmers
+        if isConfirmer, !record.accusers.contains(me), !urgent.contains(record.node) { urgent.append(record.node) }
       }
       peers[index].isGone = false
-      // A direct probe confirms the suspicion sooner, and informs the suspect.
-      if !record.accusers.contains(me), !urgent.contains(record.node) { urgent.append(record.node) }
     case .dead, .left:
       peers[index].suspicion = nil
       peers[index].isGone = old.isGone || wasRefused || record.status == .left
@@ -114,6 +122,8 @@ extension Swim {
     }
   }
 
+  func isConfirmed(_ record: MemberRecord) -> Bool { record.accusers.count > deadlines.confirmations }
+
   /// This node itself suspects a member.
   mutating func suspect(_ index: Int, now: MonotonicTime, _ directives: inout [SwimDirective]) {
     let record = peers[index].record
@@ -123,21 +133,24 @@ extension Swim {
       member: record.member, status: .suspect, incarnation: record.incarnation, accusers: record.accusers + [me])
     set(index, to: accused, now: now, &directives)
     // The suspect is told first.
-    if wasAlive { send(.gossip, to: record.member, &directives) }
+    if wasAlive, budget.spend(.accusation) { send(.gossip, to: record.member, &directives) }
   }
 
   mutating func expireSuspicions(now: MonotonicTime, _ directives: inout [SwimDirective]) {
-    for index in peers.indices where peers[index].suspicion != nil && deadline(of: peers[index]) <= now {
+    let members = liveCount
+    for index in peers.indices where peers[index].suspicion != nil && deadline(of: peers[index], among: members) <= now
+    {
       set(index, to: peers[index].record.asDead, now: now, &directives)
     }
     let forgotten = deadlines.tombstoneRetention
     peers.removeAll { !$0.isLive && now - $0.since >= forgotten }
   }
 
-  func deadline(of peer: Peer) -> MonotonicTime {
+  func deadline(of peer: Peer, among members: Int) -> MonotonicTime {
     guard let suspicion = peer.suspicion else { return .distantFuture }
     return suspicion.deadline(
-      accusers: max(1, peer.record.accusers.count), members: liveCount, localHealth: localHealth, deadlines)
+      accusers: max(1, peer.record.accusers.count), members: members, localHealth: localHealth, slowdown: slowdown(),
+      deadlines)
   }
 
   // MARK: Local health
@@ -145,17 +158,42 @@ extension Swim {
   mutating func worsenLocalHealth() { localHealth = min(deadlines.maxLocalHealth, localHealth + 1) }
   mutating func improveLocalHealth() { localHealth = max(0, localHealth - 1) }
 
+  /// By how much round trips extend timeouts: 1 while they take at most half of `pingTimeout`.
+  ///
+  /// - Parameter roundTrip: that of the member in question, which may be slower than the others.
+  func slowdown(_ roundTrip: Duration = .zero) -> Double {
+    let time = max(roundTrip, roundTrips.typical) * 2
+    return time <= deadlines.pingTimeout ? 1 : min(time / deadlines.pingTimeout, deadlines.maxSlowdown)
+  }
+
+  /// Dialing and the handshake take up to four round trips in each direction.
+  func connectDeadline(now: MonotonicTime) -> MonotonicTime {
+    now + deadlines.connectGrace + deadlines.pingTimeout * 4 * (slowdown() - 1)
+  }
+
+  mutating func advance(to now: MonotonicTime) {
+    noticePause(now: now)
+    if now >= budget.renewsAt { budget = SendBudget(renewsAt: now + deadlines.budgetInterval * pace) }
+  }
+
+  /// By how much regular work slows down. It is bounded, so that probes soon notice when round trips are fast again.
+  var pace: Double { min(slowdown(), Double(1 + deadlines.maxLocalHealth)) }
+
   /// After a pause all deadlines have passed while acks are still unread. They must not be acted on.
-  mutating func noticePause(now: MonotonicTime) {
+  private mutating func noticePause(now: MonotonicTime) {
     defer { lastEventAt = max(lastEventAt, now) }
     guard now - lastEventAt > deadlines.pauseThreshold else { return }
     pauses += 1
     localHealth = deadlines.maxLocalHealth
     probes = []
     relays = []
+    urgent = []
+    roundTrips.forgetPending()
     nextProbeAt = now
-    for index in peers.indices where peers[index].suspicion != nil {
-      peers[index].suspicion = SuspicionTimer(startedAt: now)
+    for index in peers.indices {
+      // Peers close connections that stay silent.
+      peers[index].connectingUntil = connectDeadline(now: now)
+      if peers[index].suspicion != nil { peers[index].suspicion = SuspicionTimer(startedAt: now) }
     }
   }
 }

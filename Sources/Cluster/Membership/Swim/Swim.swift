@@ -8,6 +8,9 @@ public import RoomCore
 /// Lifeguard adds that a node first checks whether it is itself slow: missing nacks, suspicions of itself and gaps in
 /// its own time raise its `localHealth`, which extends its timeouts.
 ///
+/// That is not enough when all members are slow together. So timeouts also follow measured `RoundTrips`, and a
+/// `SendBudget` bounds what a member sends, whatever it hears.
+///
 /// Each method takes an event and the time, and returns directives. The caller sends the messages, and calls `tick` no
 /// later than `nextWake`. Messages may be lost, repeated, delayed and reordered.
 ///
@@ -22,7 +25,13 @@ public struct Swim: Sendable {
     /// Set while the member is suspect.
     var suspicion: SuspicionTimer?
     var isGone = false
-    var refusalsIgnoredUntil = MonotonicTime(nanoseconds: .min)
+    var refusalsIgnoredUntil = MonotonicTime.distantPast
+    /// Probes that begin earlier may fail without a suspicion.
+    var connectingUntil = MonotonicTime.distantPast
+    /// Of its last ack.
+    var roundTrip = Duration.zero
+    /// It was dead already when this member first heard of it. Passing that on would keep it in the tables for ever.
+    var isHearsay = false
 
     var isLive: Bool { record.status.isLive }
   }
@@ -33,8 +42,12 @@ public struct Swim: Sendable {
     let target: NodeID
     /// Whether the target was not suspected when the probe began.
     let wasAlive: Bool
+    let isConnecting: Bool
+    let startedAt: MonotonicTime
     let indirectAt: MonotonicTime
-    let endsAt: MonotonicTime
+    var endsAt: MonotonicTime
+    /// Several helpers were asked, and none has responded.
+    var isUnwitnessed = false
     /// Members that were asked to ping, and have sent neither ack nor nack.
     var silentHelpers: [NodeID] = []
     var isIndirect = false
@@ -48,15 +61,13 @@ public struct Swim: Sendable {
     let requesterAddress: PeerAddress
     let requestSequence: UInt64
     let nackAt: MonotonicTime
+    let endsAt: MonotonicTime
     var isNacked = false
   }
 
   static let maxRecords = 4096
-  static let maxRelays = 256
   static let maxMembersInMessage = 32
   static let maxSlotsInMessage = 512
-  /// How many members that others suspect are probed out of turn at the same time.
-  static let maxUrgentProbes = 4
 
   public let deadlines: Deadlines
   let seeds: [PeerAddress]
@@ -71,10 +82,13 @@ public struct Swim: Sendable {
   var ownershipNews = Dissemination<Slot>()
 
   var round: [NodeID] = []
+  /// To be probed out of turn: silent helpers, and suspects that lack confirmations.
   var urgent: [NodeID] = []
   var probes: [Probe] = []
   var relays: [Relay] = []
   var lastSequence: UInt64 = 0
+  var roundTrips = RoundTrips()
+  var budget = SendBudget()
 
   /// 0 for a healthy node, up to `Deadlines.maxLocalHealth`. Timeouts are multiplied by `1 + localHealth`.
   public internal(set) var localHealth = 0
@@ -89,6 +103,7 @@ public struct Swim: Sendable {
   var nextGossipAt = MonotonicTime.zero
   var nextPushPullAt = MonotonicTime.zero
   var nextReconnectAt = MonotonicTime.zero
+  var storeReadAt = MonotonicTime.distantPast
 
   /// - Parameters:
   ///   - incarnation: the wall clock in milliseconds, so that it is higher than that of an earlier run of this name.
@@ -118,11 +133,18 @@ public struct Swim: Sendable {
     return tick(now: now)
   }
 
-  /// Exchanges states with a process that was found by other means than gossip.
-  public mutating func join(_ node: NodeID, at address: PeerAddress) -> [SwimDirective] {
-    guard isRunning, !knows(node) else { return [] }
-    var directives: [SwimDirective] = []
-    sendState(.pushPull, to: address, node: node, &directives)
+  /// Exchanges states with some of the nodes that write heartbeats, if they are unknown or no longer dialed.
+  public mutating func join(_ nodes: [(node: NodeID, address: PeerAddress)], now: MonotonicTime) -> [SwimDirective] {
+    guard isRunning else { return [] }
+    advance(to: now)
+    let missing = nodes.filter { node, _ in
+      guard let peer = index(of: node).map({ peers[$0] }) else { return node != me }
+      return peer.record.status == .dead && (peer.isHearsay || now - peer.since >= deadlines.redialTimeout)
+    }
+    var directives = missing.map { SwimDirective.dial($0.address) }
+    for (node, address) in missing.shuffled(using: &generator) where budget.spend(.stateRequest) {
+      sendState(.pushPull, to: address, node: node, &directives)
+    }
     return directives
   }
 
@@ -138,7 +160,7 @@ public struct Swim: Sendable {
   public mutating func tick(now: MonotonicTime) -> [SwimDirective] {
     guard isRunning else { return [] }
     var directives: [SwimDirective] = []
-    noticePause(now: now)
+    advance(to: now)
     answerRelays(now: now, &directives)
     advanceProbes(now: now, &directives)
     expireSuspicions(now: now, &directives)
@@ -152,7 +174,7 @@ public struct Swim: Sendable {
   public mutating func receive(_ message: GossipMessage, now: MonotonicTime) -> [SwimDirective] {
     guard isRunning, message.sender.node != me else { return [] }
     var directives: [SwimDirective] = []
-    noticePause(now: now)
+    advance(to: now)
     apply(message.sender, now: now, &directives)
     for record in message.members where record.node != message.sender.node {
       apply(message.body.isState ? doubted(record, by: message.sender.node) : record, now: now, &directives)
@@ -173,16 +195,18 @@ public struct Swim: Sendable {
   public mutating func connectionRefused(by node: NodeID, now: MonotonicTime) -> [SwimDirective] {
     guard isRunning, let index = index(of: node), now >= peers[index].refusalsIgnoredUntil else { return [] }
     var directives: [SwimDirective] = []
-    noticePause(now: now)
+    advance(to: now)
     guard peers[index].isLive else {
       if peers[index].record.status == .dead { peers[index].isGone = true }
       return []
     }
     suspect(index, now: now, &directives)
     if peers[index].suspicion?.refusedUntil == nil {
-      peers[index].suspicion?.refusedUntil = now + deadlines.refusalGrace
+      let hasRefuted = peers[index].refusalsIgnoredUntil > .distantPast
+      let grace = deadlines.refusalGrace * (hasRefuted ? slowdown() : 1)
+      peers[index].suspicion?.refusedUntil = now + grace
       // If others still reach it, only this node is refused.
-      startProbe(of: node, isIndirectAtOnce: true, now: now, &directives)
+      if budget.spend(.refusalProbe) { startProbe(of: node, isIndirectAtOnce: true, now: now, &directives) }
     }
     spreadNews(now: now, &directives)
     return directives
@@ -213,27 +237,37 @@ public struct Swim: Sendable {
   /// Announces which slots this node has claimed or released, after the store has it. All members are told at once, or
   /// some in a large cluster and the rest by gossip, because clients wait for it.
   ///
-  /// - Parameter next: told at once in any case: the node that should claim the slots.
+  /// - Parameter next: the node that should claim a released slot. Only it is told at once, because its claim follows.
   public mutating func announce(
     _ records: [SlotRecord], to next: NodeID? = nil, now: MonotonicTime
   ) -> [SwimDirective] {
     guard isRunning else { return [] }
     // Also if a read of the store came first, because not all members read the store.
-    let news = records.filter { ownership.merge($0, now: now) || ownership[$0.slot] == $0 }.map(\.slot)
+    let news = records.filter { ownership.merge(own: $0, now: now) || ownership[$0.slot] == $0 }.map(\.slot)
     guard !news.isEmpty else { return [] }
     ownershipNews.add(news)
     var directives: [SwimDirective] = []
-    let live = peers.filter(\.isLive).map(\.record.member)
-    let told = live.filter { $0.node == next } + generator.sample(live.count, of: live.filter { $0.node != next })
-    // News is never sent more often than this.
-    for member in told.prefix(min(deadlines.toldAtOnce, retransmitLimit)) { send(.gossip, to: member, &directives) }
+    advance(to: now)
+    let told = next.flatMap(index).map { [$0] } ?? firstToTell(of: news)
+    for index in told where budget.spend(.announcement) { send(.gossip, to: peers[index].record.member, &directives) }
     // This counts as a round of gossip.
-    nextGossipAt = now + deadlines.gossipInterval
+    if directives.count >= min(deadlines.gossipFanout, liveCount - 1) { nextGossipAt = now + deadlines.gossipInterval }
     return directives + [.ownershipChanged(news)]
   }
 
-  /// The next owner will announce itself. If that message is lost, a full exchange contains it.
-  private mutating func ownerIsMissing(now: MonotonicTime) {
+  /// Indexes of `peers`: previous owners, which wait to hand off the next slots, then gateways, then other nodes.
+  private mutating func firstToTell(of slots: [Slot]) -> [Int] {
+    let previous = Set(slots.compactMap(ownership.previousOwner))
+    func rank(_ member: Member) -> Int { previous.contains(member.node) ? 0 : member.isNode ? 2 : 1 }
+    let ranked = livePeers.shuffled(using: &generator).map { (index: $0, rank: rank(peers[$0].record.member)) }
+    let count = max(deadlines.gossipFanout, Int(Double(deadlines.toldAtOnce) / slowdown()))
+    // News is never sent more often than `retransmitLimit`.
+    return ranked.sorted { $0.rank < $1.rank }.prefix(min(count, retransmitLimit)).map(\.index)
+  }
+
+  /// The next owner will announce itself. If that message is lost, the store or a full exchange has it.
+  mutating func ownerIsMissing(now: MonotonicTime) {
+    guard now - storeReadAt > deadlines.heartbeatDead else { return }
     nextPushPullAt = min(nextPushPullAt, now + deadlines.reconnectInterval)
   }
 
@@ -244,11 +278,12 @@ public struct Swim: Sendable {
     return [.ownershipChanged([record.slot])]
   }
 
-  /// Merges rows of the store. They are not gossiped, because all nodes read the store.
+  /// Merges rows of the store. They are not gossiped, because all members get them.
   ///
   /// - Returns: the slots whose entries have changed.
   public mutating func mergeStore(_ rows: [SlotRecord], startedAt: MonotonicTime) -> [Slot] {
-    ownership.merge(storeRows: rows, startedAt: startedAt)
+    storeReadAt = max(storeReadAt, startedAt)
+    return ownership.merge(storeRows: rows, startedAt: startedAt)
   }
 
   // MARK: What is known
@@ -266,6 +301,16 @@ public struct Swim: Sendable {
   /// Whether it is or was a member.
   public func knows(_ node: NodeID) -> Bool { node == me || index(of: node) != nil }
 
+  public func isLive(_ node: NodeID) -> Bool { node == me || index(of: node).map { peers[$0].isLive } ?? false }
+
+  /// The addresses to keep a connection to.
+  public func wantedAddresses(now: MonotonicTime) -> Set<PeerAddress> {
+    Set(livePeers.map { peers[$0].record.member.address } + unreachedAddresses(now: now))
+  }
+
+  /// How long members take to respond to pings, apart from the slowest.
+  public var roundTrip: Duration { roundTrips.typical }
+
   /// When `tick` must be called at the latest.
   public var nextWake: MonotonicTime {
     guard isRunning else { return .distantFuture }
@@ -273,12 +318,16 @@ public struct Swim: Sendable {
     if !memberNews.isEmpty || !ownershipNews.isEmpty { wake = min(wake, nextGossipAt) }
     for probe in probes { wake = min(wake, probe.isIndirect ? probe.endsAt : probe.indirectAt) }
     for relay in relays where !relay.isNacked { wake = min(wake, relay.nackAt) }
-    peers.span.borrowEach { if $0.suspicion != nil { wake = min(wake, deadline(of: $0)) } }
-    return urgent.isEmpty ? wake : min(wake, lastEventAt)
+    let members = liveCount
+    peers.span.borrowEach { if $0.suspicion != nil { wake = min(wake, deadline(of: $0, among: members)) } }
+    return urgent.isEmpty ? wake : min(wake, budget.allows(.urgentProbe) ? lastEventAt : budget.renewsAt)
   }
 
   /// The number of live members, this one included.
   var liveCount: Int { 1 + peers.indices.count { peers[$0].isLive } }
+
+  /// Indexes of `peers`.
+  var livePeers: [Int] { peers.indices.filter { peers[$0].isLive } }
 
   func index(of node: NodeID) -> Int? {
     let position = peers.partitioningIndex { $0.record.node >= node }
@@ -290,6 +339,8 @@ public struct Swim: Sendable {
 public enum SwimDirective: Sendable, Equatable {
   /// `node` is nil for a seed whose member is unknown.
   case send(GossipMessage, to: PeerAddress, node: NodeID?)
+  /// Connect to the address, because messages will follow.
+  case dial(PeerAddress)
   /// A member came, left, is suspected, or changed its weight. `previous` is nil for a new one.
   case changed(MemberRecord, previous: MemberStatus?)
   /// The owners of these slots have changed in `Swim.ownership`.

@@ -33,6 +33,20 @@ public struct Deadlines: Sendable, Equatable {
   /// Higher: a slow node accuses less, but is slower to find real failures once it is well again.
   public var maxLocalHealth = 4
 
+  /// By how much measured round trips may extend the timeouts of a probe. Default 25, enough for round trips of 2 s.
+  ///
+  /// Higher: a slower cluster stays together, and finds a frozen member later while it is that slow.
+  public var maxSlowdown = 25.0
+
+  /// How long a member that is new or has returned may miss probes, unless it has responded to one. Default 3 s.
+  ///
+  /// Both sides must first dial and verify each other. Less: each join causes suspicions. More: a member that freezes
+  /// just after it has joined is found later.
+  public var connectGrace: Duration = .seconds(3)
+
+  /// The interval of `SendBudget`. Default 200 ms; longer while round trips are slow.
+  public var budgetInterval: Duration = .milliseconds(200)
+
   /// A gap between two events after which a node assumes that it was stopped. Default 600 ms.
   ///
   /// It is woken at least every `probeInterval`. Less: too careful on a busy machine. More: a node that was stopped
@@ -57,8 +71,13 @@ public struct Deadlines: Sendable, Equatable {
   /// cluster that has fewer other members.
   public var confirmations = 2
 
-  /// How long after a refused connection a member is dead, unless somebody hears from it. Default 100 ms; never scaled,
-  /// because it is the kernel that refuses, so the member is not just slow.
+  /// How many members on average probe a suspect that they hear of, to confirm it. Default 6.
+  ///
+  /// Fewer: confirmations wait for regular probes. More: a slow member gets more pings, and becomes slower.
+  public var confirmers = 6
+
+  /// How long after a refused connection a member is dead, unless somebody hears from it. Default 100 ms. It is the kernel
+  /// that refuses, so the member is not just slow. Round trips only extend it if the member has refuted a refusal before.
   ///
   /// Less: no time for an indirect ping to show that only this node is refused. More: each kill stalls rooms for
   /// longer.
@@ -82,7 +101,8 @@ public struct Deadlines: Sendable, Equatable {
   /// To how many members a round of gossip goes. Default 3.
   public var gossipFanout = 3
 
-  /// How many members are told at once what a process has claimed or released, besides gossip. Default 16.
+  /// How many members are told at once what a process has claimed, besides gossip. Default 16; fewer while round trips
+  /// are slow.
   ///
   /// Fewer: in a large cluster more gateways wait for a round of gossip while a room moves. More: more messages at each
   /// claim, most of them redundant.
@@ -104,6 +124,11 @@ public struct Deadlines: Sendable, Equatable {
   /// Bounds how long a healed partition goes unnoticed. One message each time.
   public var reconnectInterval: Duration = .seconds(1)
 
+  /// How long a dead member's address is dialed. Default 1 min; without a live node, as long as it is remembered.
+  ///
+  /// After that the two find each other by their heartbeats. More: connection attempts to pods that are gone.
+  public var redialTimeout: Duration = .seconds(60)
+
   /// How long dead members are remembered. Default 1 h.
   ///
   /// Less: an old message may bring back a forgotten member until it is suspected again. More: memory, and larger
@@ -111,6 +136,7 @@ public struct Deadlines: Sendable, Equatable {
   public var tombstoneRetention: Duration = .seconds(3600)
 
   // MARK: The store's evidence
+  // `SlotGovernor` adds the store's measured latency to the ages and graces below.
 
   /// How often a node looks for changes of slots and heartbeats in the store. Default 400 ms.
   ///
@@ -118,7 +144,7 @@ public struct Deadlines: Sendable, Equatable {
   public var readingInterval: Duration = .milliseconds(400)
 
   /// How long a read of the store takes normally. Default 500 ms; an assumption, not a timer. While reads take longer,
-  /// a node serves no reads, and anything written this long after a node died was not written by it.
+  /// a node asks the store before each read. Anything written this long after a node died was not written by it.
   public var readingBound: Duration = .milliseconds(500)
 
   /// How long after the start of its last successful read of the store a node may serve reads. Default 1 s.
@@ -231,6 +257,14 @@ public struct Deadlines: Sendable, Equatable {
   ///
   /// Less: more slots are handed off than others claim. More: a slot that nobody claims delays the rest.
   public var claimWithin: Duration = .seconds(1)
+
+  /// How long a slot may be without a live owner before the other nodes take turns to claim it. Default 3 s.
+  ///
+  /// It covers nodes that disagree about placement. Less: slots move twice in a slow failover. More: they wait longer.
+  public var orphanTimeout: Duration = .seconds(3)
+
+  /// How long a node waits to claim or hand off slots before it logs the cause. Default 5 s.
+  public var waitWarning: Duration = .seconds(5)
 
   /// How long a slot is left to the node to which an operator moves it. Default 5 s.
   ///

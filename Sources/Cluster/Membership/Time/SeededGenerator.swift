@@ -19,7 +19,11 @@ struct SeededGenerator: RandomNumberGenerator, Sendable {
 
   /// At most `count` of `choices`, in random order.
   mutating func sample<Choice>(_ count: Int, of choices: [Choice]) -> [Choice] {
-    Array(choices.shuffled(using: &self).prefix(count))
+    var choices = choices
+    for index in choices.indices.prefix(count) {
+      choices.swapAt(index, .random(in: index..<choices.count, using: &self))
+    }
+    return Array(choices.prefix(count))
   }
 }
 

@@ -46,4 +46,14 @@ struct OwnershipTableTests {
     #expect(table.records.map(\.slot) == [Slot(3), Slot(4), Slot(9)])
     #expect(table.owner(of: Slot(0)) == nil)
   }
+
+  @Test("gossip does not bring back a claim that the store has lost, and still brings new ones")
+  func lostClaim() {
+    var table = OwnershipTable()
+    _ = table.merge(record(5, "a"), now: Scene.at(100))
+    _ = table.merge(storeRows: [record(3, "b")], startedAt: Scene.at(110))
+    for heard in [record(5, "a"), record(4, "c"), record(5, "a")] { _ = table.merge(heard, now: Scene.at(120)) }
+    #expect(table[Slot(7)] == record(4, "c"))
+    #expect(table.merge(storeRows: [record(5, "a")], startedAt: Scene.at(130)) == [Slot(7)])
+  }
 }

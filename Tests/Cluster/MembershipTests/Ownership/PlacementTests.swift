@@ -84,4 +84,29 @@ struct PlacementTests {
   func distances(name: String, slot: Int, distance: UInt64) {
     #expect(Placement.distance(of: name, to: Slot(slot)) == distance)
   }
+
+  @Test(
+    "bounded placement is what its definition says, and no node has more than 1.03 times its share, rounded up",
+    arguments: [[100], [100, 100, 100], [1, 65_535], [100, 200, 400, 50, 100], Array(repeating: 100, count: 24)])
+  func bounded(weights: [Int]) {
+    let nodes = Self.candidates(weights)
+    var capacities = weights.map { Int((1.03 * 1024 * Double($0) / Double(weights.reduce(0, +))).rounded(.up)) }
+    let pairs = nodes.enumerated().flatMap { index, node in
+      Slot.all.map { (Double(Placement.distance(of: node.name, to: $0)) / Double(node.weight), index, $0) }
+    }
+    var owners: [Slot: NodeID] = [:]
+    for (_, index, slot) in pairs.sorted(by: { $0.0 < $1.0 }) where owners[slot] == nil && capacities[index] > 0 {
+      capacities[index] -= 1
+      owners[slot] = nodes[index].node
+    }
+    let placement = Placement(over: nodes.reversed(), isBounded: true, reusing: Placement(over: nodes.dropLast()))
+    #expect(Slot.all.map(placement.owner) == Slot.all.map { owners[$0] })
+  }
+
+  @Test("with the bound, a join moves at most twice the new node's share", arguments: [3, 8, 24, 100])
+  func boundedMovement(count: Int) {
+    let nodes = Self.candidates(Array(repeating: 100, count: count))
+    let (before, after) = (Placement(over: nodes.dropLast(), isBounded: true), Placement(over: nodes, isBounded: true))
+    #expect(Slot.all.count { before.owner(of: $0) != after.owner(of: $0) } <= 2 * Slot.count / count)
+  }
 }

@@ -497,4 +497,39 @@ struct SlotGovernorTests {
     seat.now = seat.now + .milliseconds(400)
     #expect(claims(in: seat.read()).contains(SlotClaim(slot: Slot(0), expected: Epoch(5))))
   }
+
+  @Test("a free slot that its node does not claim is adopted")
+  func orphan() throws {
+    var seat = Seat.besideB()
+    let slot = try #require(seat.rows.first { $0.owner == NodeID("b/1") }?.slot)
+    seat.own(slot.number..<(slot.number + 1), nil)
+    #expect(claims(in: seat.pass(2900)).isEmpty)
+    #expect(claims(in: seat.pass(3300)).map(\.slot) == [slot])
+  }
+
+  @Test("after the store has lost commits, nothing is held until it is claimed again")
+  func lostCommits() {
+    var seat = Seat.withAll()
+    #expect(seat.governor.storeLostCommits() == Slot.all.map { .lost($0, at: Epoch(1)) })
+    #expect(seat.decide().isEmpty)
+    #expect(claims(in: seat.pass(100)).count == 512)
+  }
+
+  @Test("a node that cannot go on names the cause", arguments: [nil] + GovernorWait.allCases)
+  func waiting(cause: GovernorWait?) {
+    var seat = Seat.besideB()
+    _ = seat.pass(1100)
+    switch cause {
+    case nil, .storeRead: break
+    case .minority: seat.heartbeats += ["c/1", "d/1", "e/1"].map { ($0, 100) }
+    case .claim, .backoff: seat.view = Scene.view([Scene.record("a"), Scene.record("b", .left)])
+    case .unknownOwner: seat.view = Scene.view([Scene.record("a")])
+    case .handOff, .nextOwner:
+      seat.view = Scene.view([Scene.record("a"), Scene.record("b", cause == .handOff ? .alive : .suspect, weight: 200)])
+    }
+    _ = seat.pass(100)
+    if cause == .backoff { _ = seat.governor.claimEnded(won: [:], now: seat.now) }
+    if cause == .storeRead { seat.now = seat.now + .seconds(2) }
+    #expect(seat.governor.wait(view: seat.view, ownership: seat.table, now: seat.now) == cause)
+  }
 }

@@ -3,6 +3,8 @@ import RoomCore
 import TestSupport
 import Testing
 
+@testable import MembershipSimulation
+
 /// Random combinations of faults: safety is checked at each step, liveness after the faults have ended.
 @Suite("Random faults in a cluster")
 struct ChaosTests {

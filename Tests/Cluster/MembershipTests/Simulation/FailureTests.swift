@@ -3,16 +3,19 @@ import RoomCore
 import TestSupport
 import Testing
 
+@testable import MembershipSimulation
+
 /// Checks the promised times for detection and takeover with whole clusters. Failures print the seed.
 @Suite("A cluster on a virtual clock")
 struct FailureTests {
   /// A cluster in which all nodes know each other and serve the slots that placement gives them.
-  static func settled(seed: UInt64, nodes: Int, gateways: Int = 0) -> Cluster {
+  static func settled(seed: UInt64, nodes: Int, gateways: Int = 0, isPlacementBounded: Bool = true) -> Cluster {
     var deadlines = Deadlines()
     // Makes the start faster. Rebalancing has its own tests.
     deadlines.handOffsAtOnce = 128
     deadlines.handOffInterval = .microseconds(200)
     let cluster = Cluster(seed: seed, deadlines: deadlines)
+    cluster.store.isPlacementBounded = isPlacementBounded
     for index in 0..<nodes { cluster.start("n\(index)") }
     for index in 0..<gateways { cluster.start("g\(index)", weight: nil) }
     // After colliding claims at the start, nodes wait a little.
@@ -21,19 +24,9 @@ struct FailureTests {
     return cluster
   }
 
-  /// Whether all agree on who is alive, and the nodes that placement wants serve all slots.
-  static func isSettled(_ cluster: Cluster) -> Bool {
-    guard cluster.isConverged, cluster.isServed else { return false }
-    return cluster.live.allSatisfy { index in
-      let governor = cluster.processes[index].governor
-      return cluster.processes[index].isGateway
-        || governor.heldSlots.allSatisfy { governor.placement.owner(of: $0.slot) == governor.me }
-    }
-  }
-
   @discardableResult
   static func expectSettled(_ cluster: Cluster, within limit: Duration, _ when: String) -> Duration {
-    let took = cluster.run(for: limit) { isSettled(cluster) }
+    let took = cluster.run(for: limit) { cluster.isSettled }
     #expect(took != nil, "seed \(cluster.seed), \(when):\n\(cluster.trace.suffix(60).joined(separator: "\n"))")
     expectSafe(cluster)
     return took ?? limit
@@ -220,5 +213,44 @@ struct FailureTests {
     }
     #expect(knows != nil)
     #expect(cluster.store.slots(of: cluster.processes[2].node).isEmpty)
+  }
+
+  @Test(
+    "with a slow store no healthy node loses slots, and a failed one does",
+    arguments: [300, 1500], ["killed", "frozen", "without the store"])
+  func slowStore(millis: Int, fault: String) {
+    let cluster = Self.settled(seed: 1, nodes: 3)
+    let won = cluster.store.claimsWon
+    cluster.storeLatency = .milliseconds(millis)
+    cluster.run(for: .seconds(20))
+    #expect(cluster.store.claimsWon == won)
+    switch fault {
+    case "killed": cluster.crash(1)
+    case "frozen": cluster.pause(1, for: .seconds(100))
+    default: cluster.setReachesStore(1, false)
+    }
+    #expect(cluster.run(for: .seconds(30)) { cluster.store.slots(of: cluster.processes[1].node).isEmpty } != nil)
+    #expect(cluster.stepDowns.isEmpty)
+    Self.expectSafe(cluster)
+  }
+
+  @Test("when the feature level rises, no slot moves twice")
+  func featureLevel() {
+    let cluster = Self.settled(seed: 1, nodes: 8, isPlacementBounded: false)
+    let (before, won) = (cluster.store.rows, cluster.store.claimsWon)
+    cluster.store.isPlacementBounded = true
+    cluster.run(for: .seconds(6))
+    let moved = zip(before, cluster.store.rows).count { $0.owner != $1.owner }
+    #expect(cluster.isSettled && moved > 0 && cluster.store.claimsWon - won == moved)
+  }
+
+  @Test("a partition heals after both sides have stopped dialing each other")
+  func longPartition() {
+    let cluster = Self.settled(seed: 1, nodes: 7)
+    for seed in 0...1 { cluster.crash(seed) }
+    cluster.partition([2, 3], from: [4, 5, 6])
+    cluster.run(for: cluster.deadlines.redialTimeout + .seconds(15))
+    cluster.heal()
+    Self.expectSettled(cluster, within: .seconds(15), "after healing")
   }
 }

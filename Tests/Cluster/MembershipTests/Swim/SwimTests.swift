@@ -269,13 +269,17 @@ struct SwimTests {
     }
   }
 
-  @Test("in a large cluster, the next owner is among the members that are told at once", arguments: 1...20)
-  func largeCluster(next: Int) {
+  @Test(
+    "in a large cluster, a release goes to the next owner, and a claim first to the previous one", arguments: 1...20)
+  func largeCluster(other: Int) {
     var a = Driven(knowing: (1...20).map { Scene.record("n\($0)") })
+    let node = NodeID("n\(other)/1")
+    let release = SlotRecord(slot: Slot(3), epoch: Epoch(2), owner: nil)
+    #expect(hearers(of: release, in: a.swim.announce([release], to: node, now: a.now)) == ["n\(other)"])
+    _ = a.swim.heard(SlotRecord(slot: Slot(3), epoch: Epoch(3), owner: node), now: a.now)
     let record = SlotRecord(slot: Slot(3), epoch: Epoch(4), owner: NodeID("a/1"))
-    let told = hearers(
-      of: record, in: a.swim.announce([record], to: NodeID("n\(next)/1"), now: a.now))
-    #expect(told.first == "n\(next)")
+    let told = hearers(of: record, in: a.swim.announce([record], now: a.now))
+    #expect(told.first == "n\(other)")
     // Each news is sent 3 ⌈log₂ 22⌉ times.
     #expect(told.count == 15 && Set(told).count == told.count)
   }
@@ -330,21 +334,66 @@ struct SwimTests {
     #expect(hearers(of: record, in: a.swim.announce([record], now: a.now)) == ["b"])
   }
 
-  @Test("claims are announced to all members at once, the next owner first; in a large cluster to some")
+  @Test("claims are announced to all members at once")
   func ownership() {
     var a = Driven(knowing: [b, c])
     let record = SlotRecord(slot: Slot(3), epoch: Epoch(4), owner: NodeID("a/1"))
-    let directives = a.swim.announce([record], to: NodeID("c/1"), now: a.now)
-    guard case .send(let message, PeerAddress(host: "c", port: 7000), _) = directives.first else {
-      Issue.record("\(directives)")
-      return
-    }
-    #expect(message.ownership == [record])
+    let directives = a.swim.announce([record], now: a.now)
     #expect(Set(hearers(of: record, in: directives)) == ["b", "c"])
     #expect(a.swim.ownership.owner(of: Slot(3)) == NodeID("a/1"))
     let heard = SlotRecord(slot: Slot(3), epoch: Epoch(5), owner: NodeID("b/1"))
     #expect(
       a.swim.receive(GossipMessage(sender: b, body: .gossip, ownership: [heard]), now: a.now).contains(
         .ownershipChanged([Slot(3)])))
+  }
+
+  @Test("what a member sends in an interval does not grow with what it hears", arguments: [50, 200])
+  func budget(members: Int) {
+    let others = (0..<members).map { Scene.record("n\($0)") }
+    var a = Driven(knowing: others + [b])
+    for other in others {
+      let (name, address) = (other.member.name, other.member.address)
+      a.hear(.ping(sequence: 1, target: a.swim.me), from: b, saying: [Scene.record(name, .suspect, accusers: ["b"])])
+      a.hear(.pingRequest(sequence: 1, target: other.node, address: address), from: b)
+      a.hear(.pushPull, from: other)
+      a.pass(0)
+      a.refuse(name)
+    }
+    a.pass(199)
+    #expect((48...100).contains(a.sent.count))
+  }
+
+  @Test("late acks extend the timeouts, and prompt ones shorten them again")
+  func roundTrips() throws {
+    var a = Driven(knowing: [b], isConnected: false)
+    a.pass(200)
+    for _ in 0..<5 {
+      let sequence = try #require(a.pings(to: "b").last)
+      a.pass(400)
+      a.hear(.ack(sequence: sequence, target: b.node), from: b)
+      a.sent = []
+      while a.pings(to: "b").isEmpty { a.pass(10) }
+    }
+    #expect(a.changes.isEmpty && a.swim.roundTrip >= .milliseconds(400))
+    a.hear(.ack(sequence: try #require(a.pings(to: "b").last), target: b.node), from: b)
+    a.pass(1300)
+    #expect(a.status("b") == .suspect)
+  }
+
+  @Test("a member that never responds is suspected once it has had the time to connect")
+  func connecting() {
+    var a = Driven(knowing: [b], isConnected: false)
+    a.pass(3000)
+    #expect(a.status("b") == .alive)
+    a.pass(400)
+    #expect(a.status("b") == .suspect)
+  }
+
+  @Test("the dead are passed on only by those who knew them, and to their successors")
+  func tombstones() {
+    var a = Driven(knowing: [b])
+    a.hear(.pushPull, from: b, saying: [Scene.record("d", .dead, incarnation: 9)])
+    a.hear(.pushPull, from: Scene.record("d", life: "2"))
+    #expect(a.sent.filter { $0.members.contains { $0.node == NodeID("d/1") } }.map(\.to) == ["d"])
   }
 }

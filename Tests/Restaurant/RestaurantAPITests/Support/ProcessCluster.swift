@@ -144,7 +144,9 @@ final class ProcessCluster: Sendable {
   }
 
   private var placement: Placement {
-    Placement(over: nodes.indices.map { Placement.Candidate(node: NodeID("\($0)"), name: "node-\($0)", weight: 100) })
+    Placement(
+      over: nodes.indices.map { Placement.Candidate(node: NodeID("\($0)"), name: "node-\($0)", weight: 100) },
+      isBounded: true)
   }
 
   /// How many slots placement assigns to a node while all nodes are up.

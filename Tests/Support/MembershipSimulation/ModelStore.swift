@@ -6,8 +6,9 @@ struct ModelStore {
   private(set) var rows = Slot.all.map { SlotRecord(slot: $0, epoch: .zero, owner: nil) }
   /// When each row was last written.
   private(set) var writtenAt = Array(repeating: MonotonicTime.zero, count: Slot.count)
-  /// The owner of each slot at each epoch. Never deleted.
-  private(set) var history: [[Epoch: NodeID]] = Array(repeating: [:], count: Slot.count)
+  /// All claims that were won, even if the store has lost them.
+  private(set) var history: Set<SlotRecord> = []
+  var isPlacementBounded = true
   private(set) var claimsWon = 0
   private(set) var claimsRefused = 0
   private var heartbeats: [(node: NodeID, name: String, at: MonotonicTime)] = []
@@ -21,7 +22,7 @@ struct ModelStore {
         continue
       }
       write(SlotRecord(slot: row.slot, epoch: row.epoch.next, owner: node), now: now)
-      history[row.slot.number][row.epoch.next] = node
+      history.insert(rows[row.slot.number])
       won[row.slot] = row.epoch.next
       claimsWon += 1
     }
@@ -35,8 +36,20 @@ struct ModelStore {
   }
 
   mutating func beat(_ node: NodeID, name: String, now: MonotonicTime) {
-    heartbeats.removeAll { $0.node == node }
-    heartbeats.append((node, name, now))
+    let position = heartbeats.firstIndex { $0.node >= node } ?? heartbeats.endIndex
+    if position < heartbeats.endIndex, heartbeats[position].node == node {
+      heartbeats[position].at = now
+      return
+    }
+    heartbeats.insert((node, name, now), at: position)
+  }
+
+  mutating func forget(_ node: NodeID) { heartbeats.removeAll { $0.node == node } }
+
+  /// A failover to a standby that lacks the latest commits.
+  mutating func rollBack(to standby: ModelStore, now: MonotonicTime) {
+    for row in standby.rows { write(row, now: now) }
+    heartbeats = standby.heartbeats
   }
 
   func read(startedAt: MonotonicTime, now: MonotonicTime) -> StoreReading {

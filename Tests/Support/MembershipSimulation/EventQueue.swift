@@ -2,7 +2,9 @@ import HeapModule
 import Membership
 
 /// Future events by time. Events of the same time come in the order in which they were added.
-struct EventQueue<Event> {
+struct EventQueue {
+  typealias Event = Cluster.Event
+
   private struct Entry: Comparable {
     let time: MonotonicTime
     let order: Int
