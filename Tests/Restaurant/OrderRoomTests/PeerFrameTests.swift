@@ -1,3 +1,4 @@
+import Membership
 import Ordering
 import RoomCore
 import Rooms
@@ -78,6 +79,10 @@ struct PeerFrameTests {
         whole = released
       }
       switch frame {
+      case .heartbeatResponse(let full):
+        try cutToReleased(
+          .heartbeatResponse(
+            .init(requestedAt: full.requestedAt, table: full.table, latency: full.latency, isOnCopy: full.isOnCopy)))
       case .read(let number, let room, _): try cutToReleased(.read(number: number, room: room))
       case .reading(let number, .answer(.refused)), .reading(let number, .answer(.unavailable)):
         try cutToReleased(.reading(number: number, .answer(.unavailable)))

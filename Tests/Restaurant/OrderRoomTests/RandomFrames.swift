@@ -79,7 +79,11 @@ struct RandomFrames {
     return HeartbeatResponse(
       requestedAt: MonotonicTime(nanoseconds: position().number),
       table: HeartbeatTable(history: generator.text(), rows: [NodeID(generator.text()): row]),
-      latency: .microseconds(generator.below(9000)), isOnCopy: generator.once(in: 2))
+      latency: .microseconds(generator.below(9000)), isOnCopy: generator.once(in: 2),
+      slots: [
+        SlotRecord(slot: Slot(3), epoch: .zero, owner: nil),
+        SlotRecord(slot: Slot(9), epoch: Epoch(4), owner: NodeID("a")),
+      ])
   }
 
   private mutating func hello() -> PeerHello {
