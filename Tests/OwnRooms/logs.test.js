@@ -31,7 +31,7 @@ Deno.test("rooms go on while the log is stalled; the oldest lines are dropped wh
     assert(lines.at(-1).startsWith(`line ${LINES - 1} `));
     const gaps = server.log.match(/(?<=warning test: lines=)\d+(?=.* log lines were dropped)/g);
     assert(gaps.reduce((sum, gap) => sum + Number(gap), lines.length) >= LINES);
-    assert.match(server.log, /stopped\n$/);
+    assert.match(server.log.slice(-2000), /stopped\n$/);
   }));
 
 Deno.test("a crash ends a process whose log stays stalled", () =>
