@@ -79,7 +79,11 @@ extension Swim {
   ) {
     // The recipient must learn what is said about its own name.
     let name = node.flatMap(record)?.member.name
-    let told = peers.filter { !$0.isHearsay || $0.record.member.name == name || $0.record.member.address == address }
+    let told = peers.filter { peer in
+      // A member that has just forgotten a dead one must not hear of it again.
+      let isRecent = !peer.isHearsay && lastEventAt - peer.since < deadlines.tombstoneRetention / 2
+      return peer.isLive || isRecent || peer.record.member.name == name || peer.record.member.address == address
+    }
     let message = GossipMessage(
       sender: own, body: body, members: told.prefix(GossipMessage.maxMembers).map(\.record),
       ownership: ownership.records)
