@@ -88,6 +88,10 @@ Deno.test("a slow command that ends, and signals from outside, quarantine nothin
     await server.kill(0, signal);
     await server.start(0, ["serve"]);
   }
+  // A stop before the next check for stalls.
+  await asha.send("sleep", { seconds: 1 });
+  await server.kill(0, "SIGTERM");
+  await server.start(0, ["serve"]);
   assert.equal(await suspects(), 0);
   assert.deepEqual(blamed(server), []);
 });

@@ -132,7 +132,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       in: store, application, records: records, credentials: beginning.peers, group: group, time: time, logger: logger)
     rooms.follow(histories, logger)
     let node = rooms.member?.agent.me ?? rooms.claims.node
-    try await CrashReporter.start(
+    let crashes = try await CrashReporter.start(
       on: group,
       node: .init(id: node, rooms: rooms.registry, crashes: store, turnTimeoutSeconds: settings.turnTimeoutSeconds),
       sharedFile: isFileShared ? store : nil, logger: logger)
@@ -158,6 +158,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
     ]
     let services = added.stoppedLast + cluster + added.stoppedAfterRooms + own + added.stoppedFirst
     try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
+    await crashes.flush()
     // Results are delivered to the event loops until the store is closed.
     await store.close()
     try await group.shutdownGracefully()

@@ -5,12 +5,13 @@ import NIOCore
 import RoomCore
 import Rooms
 import Store
+import Synchronization
 
 /// Names the room that crashes or hangs this process, in the log and in the store, where the room's next owner finds it.
 ///
 /// It has a thread of its own. A thread that crashes waits for it in a signal handler, so the rest of the process can
 /// still write. A process that is killed writes nothing, and blames no room.
-final class CrashReporter {
+final class CrashReporter: Sendable {
   /// What a process with rooms has.
   struct Node {
     let id: NodeID
@@ -23,20 +24,19 @@ final class CrashReporter {
   private struct Lane {
     let loop: any EventLoop
     let thread: pthread_t
-    var detector: StallDetector?
-    /// The room whose stall is in the store.
-    var stalledRoom: RoomID?
   }
 
   /// How long a crashing process waits for the store.
   private static let reportTimeoutSeconds = 3
 
-  private var lanes: [Lane]
+  private let lanes: [Lane]
   private let node: Node?
   private let sharedFile: (any RoomStore)?
   private let logger: Logger
   /// Writes wait for each other, so that a stall is deleted after it was saved.
-  private var lastWrite: Task<Void, Never>?
+  private let lastWrite = Mutex<Task<Void, Never>?>(nil)
+  /// The room of each lane whose stall is in the store.
+  private let stalledRooms = Mutex<[Int: RoomID]>([:])
 
   private init(lanes: [Lane], node: Node?, sharedFile: (any RoomStore)?, logger: Logger) {
     (self.lanes, self.node, self.sharedFile, self.logger) = (lanes, node, sharedFile, logger)
@@ -45,30 +45,37 @@ final class CrashReporter {
   /// Runs until the process ends.
   ///
   /// - Parameter sharedFile: a store whose locks other processes would wait for during a backtrace.
+  @discardableResult
   static func start(
     on group: any EventLoopGroup, node: Node?, sharedFile: (any RoomStore)?, logger: Logger
-  ) async throws {
+  ) async throws -> CrashReporter {
     var lanes: [Lane] = []
     for (index, loop) in group.makeIterator().enumerated() {
       let thread = loop.submit {
         stonepot_register_lane(Int32(index))
         return pthread_self()
       }
-      lanes.append(
-        Lane(loop: loop, thread: try await thread.get(), detector: node?.turnTimeoutSeconds.map(StallDetector.init)))
+      lanes.append(Lane(loop: loop, thread: try await thread.get()))
     }
     stonepot_set_crash_report_timeout(Int32(reportTimeoutSeconds))
-    Thread.detachNewThread { [lanes] in
-      CrashReporter(lanes: lanes, node: node, sharedFile: sharedFile, logger: logger).run()
-    }
+    let reporter = CrashReporter(lanes: lanes, node: node, sharedFile: sharedFile, logger: logger)
+    Thread.detachNewThread { reporter.run() }
+    return reporter
+  }
+
+  /// Call it before the store closes. A stall that has ended since the last check would count against its room.
+  func flush() async {
+    for index in lanes.indices where node?.rooms.runningStep(onLane: index) == nil { deleteStall(onLane: index) }
+    await lastWrite.withLock { $0 }?.value
   }
 
   private func run() {
     var kind = RoomCrash.Kind.trap
+    var detectors = lanes.map { _ in node?.turnTimeoutSeconds.map(StallDetector.init) }
     while true {
       let lane = Int(stonepot_wait_for_crash(Int32(1000 / StallDetector.checksPerSecond)))
       guard lane == STONEPOT_NO_CRASH else { return report(kind, onLane: lane) }
-      for index in lanes.indices where kind == .trap && hasTimedOut(lane: index) {
+      for index in lanes.indices where kind == .trap && hasTimedOut(lane: index, &detectors[index]) {
         kind = .timeout
         // On that thread, so that the backtrace shows where it hangs.
         pthread_kill(lanes[index].thread, SIGABRT)
@@ -76,23 +83,28 @@ final class CrashReporter {
     }
   }
 
-  private func hasTimedOut(lane index: Int) -> Bool {
+  private func hasTimedOut(lane index: Int, _ detector: inout StallDetector?) -> Bool {
     guard let node else { return false }
     let step = node.rooms.runningStep(onLane: index)
-    switch lanes[index].detector?.check(step?.number) {
+    switch detector?.check(step?.number) {
     case nil: break
     case .timedOut: return true
     case .stalled:
       guard let step else { break }
       logger.warning("a room's rules have run for half a second, and other rooms wait", metadata: step.metadata)
-      lanes[index].stalledRoom = step.room
       let crash = step.crash(.stall, of: node.id, at: WallClock().now())
       write { try await node.crashes.save(crash) }
-    case .recovered:
-      guard let room = lanes[index].stalledRoom.take() else { break }
-      write { try await node.crashes.deleteCrashes(of: room, on: node.id) }
+      stalledRooms.withLock { $0[index] = step.room }
+    case .recovered: deleteStall(onLane: index)
     }
     return false
+  }
+
+  private func deleteStall(onLane index: Int) {
+    stalledRooms.withLock { rooms in
+      guard let node, let room = rooms.removeValue(forKey: index) else { return }
+      write { try await node.crashes.deleteCrashes(of: room, on: node.id) }
+    }
   }
 
   private func report(_ kind: RoomCrash.Kind, onLane index: Int) {
@@ -112,12 +124,14 @@ final class CrashReporter {
   }
 
   private func write(_ body: @escaping @Sendable () async throws -> Void) {
-    lastWrite = Task { [lastWrite, logger] in
-      await lastWrite?.value
-      do {
-        try await body()
-      } catch {
-        logger.error("a room's crash or stall cannot be stored", metadata: ["reason": "\(error)"])
+    lastWrite.withLock { last in
+      last = Task { [last, logger] in
+        await last?.value
+        do {
+          try await body()
+        } catch {
+          logger.error("a room's crash or stall cannot be stored", metadata: ["reason": "\(error)"])
+        }
       }
     }
   }
