@@ -1,4 +1,6 @@
+import Foundation
 import StoreTesting
+import Synchronization
 import TestSupport
 import Testing
 
@@ -28,12 +30,21 @@ struct PostgresConnectorTests {
     settings.connector = PostgresConnector(
       resolver: PostgresResolver { _ in
         gate.pass()
-        return .failure(.lost("unknown"))
+        return .failure(.temporary)
       })
     gate.shut()
     defer { gate.open() }
     for _ in 0..<3 { try PostgresConnection(settings).run("SELECT 1") }
     await until { gate.waiting == 1 }
+  }
+
+  @Test func addressesOutlastTheDNSServerButNotTheirName() throws {
+    let results = Mutex<[PostgresResolver.Addresses]>([
+      .success(["127.0.0.1"]), .failure(.temporary), .failure(.init(code: EAI_NONAME)),
+    ])
+    let resolver = PostgresResolver { _ in results.withLock { $0.removeFirst() } }
+    for _ in 0..<2 { #expect(try resolver.addresses(of: "name", timeout: .seconds(100)) == ["127.0.0.1"]) }
+    #expect(throws: PostgresFailure.self) { try resolver.addresses(of: "name", timeout: .seconds(100)) }
   }
 
   @Test func thePreviousAddressesServeWhileALookupHangs() throws {

@@ -34,6 +34,11 @@ final class PostgresConnector: Sendable {
     throw Self.combined(failures)
   }
 
+  /// For a host that must not be passed over because its name is slow.
+  func awaitLookup(of host: Host) throws(PostgresFailure) {
+    _ = try addresses(of: host, timeout: Self.firstLookupTimeout)
+  }
+
   /// After it the next host is tried, and the lookup goes on for a later attempt.
   private static let lookupTimeout = Duration.milliseconds(500)
   /// For a first connection that no other host has accepted, because commands make no later attempt.

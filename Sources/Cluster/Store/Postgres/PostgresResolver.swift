@@ -5,7 +5,14 @@ internal import Synchronization
 
 /// Looks up the store's host names. `getaddrinfo` cannot be cancelled, so it runs on a thread of its own, one for each name.
 final class PostgresResolver: Sendable {
-  typealias Addresses = Result<[String], PostgresFailure>
+  typealias Addresses = Result<[String], LookupFailure>
+
+  struct LookupFailure: Error, Equatable {
+    /// The DNS server is down, which says nothing about the name.
+    static let temporary = Self(code: EAI_AGAIN)
+
+    let code: Int32
+  }
 
   private struct Name {
     var lookup: (done: DispatchGroup, startedAt: DispatchTime)?
@@ -26,7 +33,11 @@ final class PostgresResolver: Sendable {
       return lookup
     }
     _ = lookup.done.wait(timeout: lookup.startedAt + .milliseconds(Int(timeout.clampedMillis)))
-    return try names.withLock { $0[name]?.last }?.get()
+    do throws(LookupFailure) {
+      return try names.withLock { $0[name]?.last }?.get()
+    } catch {
+      throw .lost("could not translate host name \"\(name)\" to address: \(String(cString: gai_strerror(error.code)))")
+    }
   }
 
   private func start(_ name: String) -> DispatchGroup {
@@ -34,7 +45,7 @@ final class PostgresResolver: Sendable {
     done.enter()
     Thread.detachNewThread { [self] in
       let result = lookUp(name)
-      names.withLock { $0[name] = Name(last: result) }
+      names.withLock { $0[name] = Name(last: result == .failure(.temporary) ? $0[name]?.last ?? result : result) }
       done.leave()
     }
     return done
@@ -45,10 +56,7 @@ final class PostgresResolver: Sendable {
     hints.ai_protocol = Int32(IPPROTO_TCP)
     var list: UnsafeMutablePointer<addrinfo>?
     let code = getaddrinfo(name, nil, &hints, &list)
-    guard code == 0, let list else {
-      return .failure(
-        .lost("could not translate host name \"\(name)\" to address: \(String(cString: gai_strerror(code)))"))
-    }
+    guard code == 0, let list else { return .failure(LookupFailure(code: code)) }
     defer { freeaddrinfo(list) }
     return .success(
       sequence(first: list.pointee) { $0.ai_next?.pointee }.compactMap { entry in
