@@ -44,8 +44,8 @@ def check(name: str, folder: Path) -> None:
 
         client = connect()
 
-        def gateway(path: str, **headers: str) -> int:
-            client.request("GET", path, headers=headers)
+        def gateway(path: str, is_browser: bool = True, **headers: str) -> int:
+            client.request("GET", path, headers=headers | ({"sec-fetch-site": "same-origin"} if is_browser else {}))
             return int(client.getresponse().read())
 
         homes = [{gateway(path.format(f"inn-{number}")) for path in PATHS} for number in range(30)]
@@ -60,6 +60,10 @@ def check(name: str, folder: Path) -> None:
             failing.request("GET", "/at/inn-0?status=503")
             cookie = failing.getresponse().headers["set-cookie"].partition(";")[0]
             expect(len({gateway("/at/inn-0", cookie=cookie) for _ in range(9)}) > 1, "a browser stays after a 503")
+            events = "/v1/tenants/inn-0/events"
+            expect(len({gateway(events, is_browser=False) for _ in range(9)}) > 1, "an API client cannot leave")
+            chosen = {gateway(f"{events}?affinity=inn-0", is_browser=False) for _ in range(9)}
+            expect(chosen == homes[0], "an API client cannot stay")
 
         # HAProxy goes by open requests, and nginx by their rate.
         connect().request("GET", "/at/inn-1?hold")

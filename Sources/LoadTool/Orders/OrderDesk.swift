@@ -27,7 +27,7 @@ final class OrderDesk {
   func follow() {
     guard !gateways.isClosed else { return }
     stream = ServerSentEvents(lastID: stream.lastID)
-    var request = WebRequest("GET", "/v1/tenants/\(tenant)/events")
+    var request = WebRequest("GET", "/v1/tenants/\(tenant)/events" + (attempts == 0 ? "?affinity=\(tenant)" : ""))
     if let key = gateways.key { request.headers.append(("authorization", "Bearer \(key)")) }
     if let id = stream.lastID { request.headers.append(("last-event-id", id)) }
     gateways.client(gateway).send(request, reader: read).assumeIsolated().whenComplete { [self] result in

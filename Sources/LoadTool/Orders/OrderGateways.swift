@@ -31,15 +31,21 @@ final class OrderGateways {
   ///
   /// - Parameters:
   ///   - gateway: the first to try, modulo their number.
+  ///   - affinity: the tenant, for a load balancer. Retries leave it out, to reach another gateway.
   ///   - failsIfShed: whether a refusal by load shedding is final.
   /// - Returns: a response with a status below 300, or an `OrderFailure`.
-  func send(_ request: WebRequest, via gateway: Int, until deadline: NIODeadline, failsIfShed: Bool = false)
+  func send(
+    _ request: WebRequest, via gateway: Int, affinity: String? = nil, until deadline: NIODeadline,
+    failsIfShed: Bool = false
+  )
     -> EventLoopFuture<WebResponse>
   {
     let answer = board.eventLoop.makePromise(of: WebResponse.self)
     let name = "\(request.method) \(request.path)"
     func attempt(_ attempts: Int) {
       let began = DrillRunner.now
+      var request = request
+      if let affinity, attempts == 0 { request.path += "?affinity=\(affinity)" }
       client(gateway + attempts).send(request).assumeIsolated().whenComplete { [self] result in
         if case .success(let response) = result, !response.isWorthRetrying {
           if board.window.contains(began) {

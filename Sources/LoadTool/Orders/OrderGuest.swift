@@ -35,8 +35,7 @@ final class OrderGuest: DialedClient {
 
   let seat: GuestSeat
   let token: String?
-  /// The query parameter by which a load balancer keeps a restaurant at one gateway.
-  let affinity: String
+  private let tenant: String
   var handler: WebSocketChannelHandler<OrderGuest>?
   private(set) var gateway: Int
   private let gateways: OrderGateways
@@ -51,9 +50,9 @@ final class OrderGuest: DialedClient {
   /// Not nil while the guest waits for its food.
   private var waiting: EventLoopPromise<Void>?
 
-  init(_ seat: GuestSeat, affinity: String, gateway: Int, gateways: OrderGateways, board: OrderBoard) {
+  init(_ seat: GuestSeat, tenant: String, gateway: Int, gateways: OrderGateways, board: OrderBoard) {
     self.seat = seat
-    self.affinity = affinity
+    self.tenant = tenant
     self.gateway = gateway
     self.gateways = gateways
     self.board = board
@@ -96,7 +95,8 @@ final class OrderGuest: DialedClient {
   private func connect() {
     guard ending == nil else { return }
     let dialer = gateways.dialers[gateway % gateways.dialers.count]
-    dialer.connect(self, to: seat.sessionId, query: attempts == 0 ? "&" + affinity : "", token: token) { channel in
+    dialer.connect(self, to: seat.sessionId, query: attempts == 0 ? "&affinity=\(tenant)" : "", token: token) {
+      channel in
       if self.ending != nil { channel.close(promise: nil) }
     }
   }

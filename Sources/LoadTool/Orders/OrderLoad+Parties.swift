@@ -47,8 +47,8 @@ extension OrderLoad {
     for guest in guests.removeValue(forKey: party) ?? [] { guest.leave() }
   }
 
-  private func send(_ request: WebRequest, via gateway: Int) -> EventLoopFuture<WebResponse> {
-    ofParties.send(request, via: gateway, until: .distantFuture)
+  private func send(_ request: WebRequest, for party: Party, via gateway: Int) -> EventLoopFuture<WebResponse> {
+    ofParties.send(request, via: gateway, affinity: party.restaurant.tenant, until: .distantFuture)
   }
 
   @discardableResult
@@ -73,7 +73,7 @@ extension OrderLoad {
   private func table(for party: Party) async throws -> String {
     let path = party.restaurant.path
     let asked = try request("PUT", "\(path)/tables/\(scenario.roomPrefix)-\(party.number)")
-    let invitation: GuestSeat.Invitation = try await send(asked, via: party.number).get().decoded()
+    let invitation: GuestSeat.Invitation = try await send(asked, for: party, via: party.number).get().decoded()
     leftovers.insert("\(path)/invitations/\(invitation.id)")
     return invitation.code
   }
@@ -98,7 +98,7 @@ extension OrderLoad {
       for (step, status) in ["confirmed", "preparing", "ready", "delivered"].enumerated() {
         try await think()
         let asked = try request("PUT", "\(party.restaurant.path)/orders/\(id)/status", ["status": status])
-        try await timed(.serve) { send(asked, via: party.number + step) }
+        try await timed(.serve) { send(asked, for: party, via: party.number + step) }
       }
       board.history.carts[room]?.isServed = true
       for guest in told { try await guest.get() }
@@ -123,7 +123,7 @@ extension OrderLoad {
       all.append(guest)
     }
     for (index, guest) in all.enumerated() {
-      if scenario.pushes { try await subscribe(guest) }
+      if scenario.pushes { try await subscribe(guest, of: party) }
       for dish in 0..<scenario.itemsPerParticipant {
         try await think()
         try await add(party.number + index * scenario.itemsPerParticipant + dish, of: party.restaurant.menu, guest)
@@ -135,19 +135,20 @@ extension OrderLoad {
   private func enter(_ party: Party, as index: Int, _ way: [String: String]) async throws -> OrderGuest {
     let body = way.merging(["guest": party.browsers[index]]) { $1 }
     let gateway = party.number / restaurants.count + party.place + index
-    let affinity = "affinity=\(party.restaurant.tenant)"
+    let tenant = party.restaurant.tenant
     let seat: GuestSeat = try await timed(.enter) {
       try ofParties.send(
-        WebRequest("POST", "/v1/guests?\(affinity)", bearer: nil, json: body), via: gateway, until: .distantFuture,
+        WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway, affinity: tenant,
+        until: .distantFuture,
         failsIfShed: index == 0 && !scenario.fillsFirst)
     }.decoded()
     guard !ofParties.isClosed else { throw OrderFailure.gaveUp("entering room \(seat.sessionId)") }
-    let guest = OrderGuest(seat, affinity: affinity, gateway: gateway, gateways: ofParties, board: board)
+    let guest = OrderGuest(seat, tenant: tenant, gateway: gateway, gateways: ofParties, board: board)
     guests[party.number, default: []].append(guest)
     return guest
   }
 
-  private func subscribe(_ guest: OrderGuest) async throws {
+  private func subscribe(_ guest: OrderGuest, of party: Party) async throws {
     struct Subscription: Encodable {
       let endpoint: String
       let keys: [String: String]
@@ -157,8 +158,7 @@ extension OrderLoad {
     let body = Subscription(
       endpoint: subscriber.endpoint, keys: receiver.pushKeys, participantId: guest.seat.participantId)
     _ = try await send(
-      WebRequest("PUT", "/v1/rooms/\(room)/notices?\(guest.affinity)", bearer: guest.token, json: body),
-      via: guest.gateway
+      WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body), for: party, via: guest.gateway
     ).get()
     board.history.carts[room]?.subscribers.append(subscriber.name)
   }
@@ -206,7 +206,7 @@ extension OrderLoad {
         "POST", "\(party.restaurant.path)/bills/\(bill)/payments", ["participantId": payer, "method": "cash"])
       asked.headers.append(("idempotency-key", payer))
       do {
-        try await timed(.pay) { send(asked, via: party.number + index) }
+        try await timed(.pay) { send(asked, for: party, via: party.number + index) }
       } catch let failure as OrderFailure where failure.code == "nothing_owed" {
         // Their dishes were free. The audit checks that the bill is paid all the same.
       }
