@@ -67,10 +67,8 @@ package struct Gateway: Sendable {
       .childChannelInitializer { channel.setup($0) }
     let listener: any Channel
     do {
-      let local = await onOwnThread { [settings] in
-        Result { try SocketAddress.makeAddressResolvingHost(settings.host, port: settings.port) }
-      }
-      listener = try await bootstrap.bind(to: local.get()).get()
+      let local = try await SocketAddress.resolving(settings.host, port: settings.port)
+      listener = try await bootstrap.bind(to: local).get()
     } catch {
       throw CannotListen(description: "cannot listen on \(settings.host):\(settings.port): \(error)")
     }

@@ -53,9 +53,13 @@ final class PeerChannelHandler: ChannelInboundHandler {
 
   private func start(_ context: ChannelHandlerContext) {
     guard deadline == nil else { return }
-    let bound = NIOLoopBound(self, eventLoop: context.eventLoop)
-    deadline = context.eventLoop.scheduleTask(in: settings.handshakeTimeout) { bound.value.handshakeTookTooLong() }
+    restartHandshakeTimeout(on: context.eventLoop)
     carryOut(handshake.start())
+  }
+
+  private func restartHandshakeTimeout(on loop: any EventLoop) {
+    deadline?.cancel()
+    deadline = loop.assumeIsolated().scheduleTask(in: settings.handshakeTimeout) { self.handshakeTookTooLong() }
   }
 
   func channelRead(context: ChannelHandlerContext, data: NIOAny) {
@@ -151,7 +155,9 @@ final class PeerChannelHandler: ChannelInboundHandler {
       switch directive {
       case .send(let frame): write(frame, to: channel)
       case .identified(let peer):
-        if let dial, !network.wants(peer, dial) { fail(.duplicate) }
+        guard let dial else { break }
+        // With TLS the dialer waits for three round trips, and the acceptor for two.
+        if network.wants(peer, dial) { restartHandshakeTimeout(on: channel.eventLoop) } else { fail(.duplicate) }
       case .established(let peer, let version): establish(peer, version, channel)
       case .fail(let reason): fail(.handshake(reason))
       }

@@ -116,15 +116,13 @@ package final class PeerNetwork: Sendable {
   @discardableResult
   package func listen(on address: PeerAddress) async throws -> PeerAddress {
     guard credentials.protect || address.isLoopback else { throw PeerNetworkError.unprotected(address) }
-    let local = await onOwnThread {
-      Result { try SocketAddress.makeAddressResolvingHost(address.host, port: address.port) }
-    }
+    let local = try await SocketAddress.resolving(address.host, port: address.port)
     let listener = try await ServerBootstrap(group: group)
       .serverChannelOption(.backlog, value: 256)
       .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
       .childChannelOption(.tcpOption(.tcp_nodelay), value: 1)
       .childChannelInitializer { self.accept($0) }
-      .bind(to: local.get()).get()
+      .bind(to: local).get()
     let bound = PeerAddress(host: address.host, port: listener.localAddress?.port ?? address.port)
     let isClosed = state.withLock { state in
       if state.isClosed || state.listener != nil { return true }
