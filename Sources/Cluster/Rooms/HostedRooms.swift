@@ -84,6 +84,7 @@ extension HostedRooms {
   }
 
   public var history: String { registry.history }
+  public var servedSlots: [Slot: Epoch] { registry.ownership.owned }
   public var warmCount: Int { registry.warmCount }
   public var busyCount: Int { registry.busyCount }
   public func runningStep(onLane lane: Int) -> RunningStep? { registry.runningStep(onLane: lane) }

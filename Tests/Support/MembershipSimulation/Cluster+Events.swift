@@ -71,7 +71,7 @@ extension Cluster {
       queue.add(event, at: now + .milliseconds(200))
     case .readStore:
       guard processes[index].canReachStore else { return queue.add(event, at: now + deadlines.readingInterval) }
-      queue.add(.wasRead(index, store.read(startedAt: now, now: now)), at: now + storeDelay() + storeLatency)
+      queue.add(.wasRead(index, store.read(now: now)), at: now + storeDelay() + storeLatency)
     case .wasRead(_, let reading):
       queue.add(.readStore(index), at: now + deadlines.readingInterval)
       take(reading, index)
@@ -106,13 +106,13 @@ extension Cluster {
     }
   }
 
-  private func take(_ reading: StoreReading, _ index: Int) {
+  private func take(_ reading: ModelStore.Snapshot, _ index: Int) {
     let process = processes[index]
     spend(ModelProcess.Cost.storeRead, index)
-    _ = process.swim.mergeStore(reading.slots, startedAt: reading.startedAt)
+    _ = process.swim.mergeStore(reading.slots, startedAt: reading.takenAt)
     process.governor.take(
       StoreReading(
-        startedAt: reading.startedAt, endedAt: now, slots: reading.slots, heartbeats: reading.heartbeats,
+        startedAt: reading.takenAt, endedAt: now, heartbeats: reading.heartbeats,
         writeLatency: storeLatency * 2, isPlacementBounded: store.isPlacementBounded))
     let writers = reading.heartbeats.filter { $0.age <= deadlines.heartbeatFresh }
     carryOut(process.swim.join(writers.map { ($0.node, PeerAddress(host: $0.name, port: 7000)) }, now: now), index)

@@ -24,7 +24,7 @@ final class Cluster {
     case work(Int)
     case decide(Int, isRegular: Bool)
     case readStore(Int)
-    case wasRead(Int, StoreReading)
+    case wasRead(Int, ModelStore.Snapshot)
     case beat(Int)
     case claim(Int, [SlotClaim])
     case claimed(Int, [Slot: Epoch])

@@ -52,9 +52,15 @@ struct ModelStore {
     heartbeats = standby.heartbeats
   }
 
-  func read(startedAt: MonotonicTime, now: MonotonicTime) -> StoreReading {
-    StoreReading(
-      startedAt: startedAt, slots: rows,
+  struct Snapshot {
+    let takenAt: MonotonicTime
+    let slots: [SlotRecord]
+    let heartbeats: [StoreReading.Heartbeat]
+  }
+
+  func read(now: MonotonicTime) -> Snapshot {
+    Snapshot(
+      takenAt: now, slots: rows,
       heartbeats: heartbeats.map { StoreReading.Heartbeat(node: $0.node, name: $0.name, age: now - $0.at) })
   }
 

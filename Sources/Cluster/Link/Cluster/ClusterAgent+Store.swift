@@ -1,6 +1,7 @@
 import Logging
 import Membership
 import RoomCore
+import Rooms
 import Store
 import Synchronization
 
@@ -10,8 +11,10 @@ extension ClusterAgent {
     do throws(StoreError) {
       let (startedAt, history) = (clock(), store.identity.history)
       let rows = try await store.slots()
-      guard rooms != nil else { return merge(storeRows: rows, startedAt: startedAt) }
+      guard let rooms else { return merge(storeRows: rows, startedAt: startedAt) }
       try await takeReading(of: rows, startedAt: startedAt, history: history, store)
+      // Under the lock that claims take to tell the rooms.
+      carryOut(state.withLock { $0.governor?.reconcile(served: rooms.registry.servedSlots) ?? [] })
     } catch {
       logger.warning("the slots cannot be read", metadata: ["reason": "\(error.message)"])
     }
@@ -30,7 +33,7 @@ extension ClusterAgent {
     let nodes = try await store.nodes(punctualWithin: isCalm ? deadlines.heartbeatPunctual : .zero)
     guard store.identity.history == history else { return }
     let reading = StoreReading(
-      startedAt: startedAt, endedAt: clock(), slots: rows,
+      startedAt: startedAt, endedAt: clock(),
       heartbeats: nodes.map { StoreReading.Heartbeat(node: $0.node, name: $0.node.stableName, age: $0.age) },
       writeLatency: state.withLock { $0.writeLatency },
       isPlacementBounded: store.statistics.featureLevel >= FeatureLevel.boundedPlacement.rawValue)

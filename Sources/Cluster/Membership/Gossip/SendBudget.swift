@@ -2,8 +2,8 @@
 ///
 /// Without it, late responses cause suspicions, suspicions cause messages, and messages make responses later still. What is
 /// over the limit is left out: the protocol tolerates lost messages anyway.
-package struct SendBudget: Sendable {
-  package enum Kind: CaseIterable, Sendable {
+struct SendBudget: Sendable {
+  enum Kind {
     case ack
     /// A ping for another member, with its nack and its ack.
     case relay
@@ -18,7 +18,7 @@ package struct SendBudget: Sendable {
     case announcement
 
     /// In one interval.
-    package var limit: Int {
+    var limit: Int {
       switch self {
       case .ack: 32
       case .relay, .accusation, .stateResponse: 8

@@ -30,6 +30,8 @@ public struct OwnershipTable: Sendable {
   private var previousOwners = [NodeID?](repeating: nil, count: Slot.count)
   private var refuted: [Slot: [SlotRecord]] = [:]
   private static let maxRefutedPerSlot = 4
+  /// From the last read of the store. A lost claim may be repeated, and without reads only gossip tells of that.
+  private static let refutationTimeout = Duration.seconds(10)
 
   public init() {}
 
@@ -62,7 +64,9 @@ public struct OwnershipTable: Sendable {
   ///
   /// - Returns: whether it was new.
   public mutating func merge(_ record: SlotRecord, now: MonotonicTime) -> Bool {
-    refuted[record.slot]?.contains(record) != true && merge(own: record, now: now)
+    let isRefuted =
+      refuted[record.slot]?.contains(record) == true && now <= learnedAt(record.slot) + Self.refutationTimeout
+    return !isRefuted && merge(own: record, now: now)
   }
 
   /// The same for what this node has written itself.

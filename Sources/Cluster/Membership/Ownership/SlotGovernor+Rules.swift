@@ -96,10 +96,8 @@ extension SlotGovernor {
     _ node: NodeID, since: MonotonicTime?, observed: Duration, reading: StoreReading, now: MonotonicTime
   ) -> Bool {
     guard let storeIsWellSince, now - storeIsWellSince >= observed else { return false }
-    guard let heartbeat = reading[node] else {
-      return since.map { now - $0 > deadlines.heartbeatDead + storeLatency * 2 + storeLatency * 2 } ?? true
-    }
-    return age(of: heartbeat, reading: reading, now: now) > deadlines.heartbeatDead
+    let silence = reading[node].map { age(of: $0, reading: reading, now: now) } ?? since.map { now - $0 }
+    return silence.map { $0 > deadlines.heartbeatDead + storeLatency * 2 } ?? true
   }
 
   // MARK: Placement
@@ -218,13 +216,17 @@ extension SlotGovernor {
     return claiming.isEmpty ? [] : [.claim(claiming)]
   }
 
-  mutating func findOrphans(_ view: ClusterView, _ ownership: OwnershipTable, now: MonotonicTime) {
+  mutating func findOrphans(_ view: ClusterView, _ ownership: OwnershipTable, reading: StoreReading, now: MonotonicTime)
+  {
     // A minority takes live owners for dead.
     guard minoritySince == nil else {
       orphans = [:]
       return
     }
-    var slots = ownership.owners.filter { view[$0]?.status.isLive != true }.flatMap(ownership.slots)
+    let gone = ownership.owners.filter {
+      view[$0]?.status.isLive != true && mayTakeFrom($0, view, reading: reading, now: now)
+    }
+    var slots = gone.flatMap(ownership.slots)
     if !ownership.isComplete { slots += Slot.all.filter { ownership.owner(of: $0) == nil } }
     orphans = Dictionary(uniqueKeysWithValues: slots.map { ($0, orphans[$0] ?? now) })
   }

@@ -56,7 +56,7 @@ public struct SlotGovernor: Sendable {
   var handOffNotBefore = MonotonicTime.zero
   /// By how much this node divides the cluster's rate of hand-offs, because others hand off at the same time.
   var giverCount = 1
-  /// Since when slots have been without a live owner.
+  /// Since when slots have been without a live owner, and could have been claimed.
   var orphans: [Slot: MonotonicTime] = [:]
   /// When a slot was last claimed or handed off.
   var progressAt = MonotonicTime.distantPast
@@ -136,7 +136,7 @@ public struct SlotGovernor: Sendable {
 
   // MARK: Events
 
-  /// The store was read. Its slots must already be in the table for `decide`.
+  /// The store was read. The slots must already be in the table for `decide`.
   public mutating func take(_ reading: StoreReading) {
     guard reading.startedAt >= self.reading?.startedAt ?? reading.startedAt else { return }
     let longestGap = deadlines.freshness + deadlines.readingInterval + storeLatency * 2
@@ -144,7 +144,7 @@ public struct SlotGovernor: Sendable {
     latencies = latencies.suffix(3) + [reading.latency]
     storeLatency = latencies.reduce(.zero, max)
     let isWritable = reading[me].map { $0.age <= maxFreshAge } ?? false
-    if !isRegular || !isWritable { storeIsWellSince = nil }
+    if !isRegular || !isWritable { (storeIsWellSince, orphans) = (nil, [:]) }
     if isWritable { storeIsWellSince = storeIsWellSince ?? reading.endedAt }
     self.reading = reading
   }
@@ -236,6 +236,16 @@ public struct SlotGovernor: Sendable {
     return giveUpAll().map { .lost($0.slot, at: $0.epoch) }
   }
 
+  /// Gives up held slots that the rooms do not serve at that epoch, so that they are claimed again.
+  ///
+  /// Rooms drop a slot when the store refuses a write. After lost commits, a late refusal can hit a newer claim.
+  public mutating func reconcile(served: [Slot: Epoch]) -> [SlotDirective] {
+    heldSlots.filter { served[$0.slot] != $0.epoch && handingOff[$0.slot] == nil }.map { record in
+      held[record.slot.number] = nil
+      return .lost(record.slot, at: max(record.epoch, served[record.slot] ?? .zero))
+    }
+  }
+
   /// A later run of this node exists, according to `Swim`.
   public mutating func supersede() -> [SlotDirective] {
     isSuperseded = true
@@ -256,7 +266,7 @@ public struct SlotGovernor: Sendable {
       directives += judgeMajority(view, reading: reading, now: now)
       computePlacement(view, reading: reading, now: now)
       if !reservations.isEmpty { reservations = reservations.filter { now < $0.value.until } }
-      findOrphans(view, ownership, now: now)
+      findOrphans(view, ownership, reading: reading, now: now)
       if !hasSteppedDown {
         directives += handOffs(view, ownership, reading: reading, now: now)
         directives += strays(ownership, now: now)

@@ -1,6 +1,6 @@
 public import RoomCore
 
-/// The slots and nodes in the store at one moment.
+/// The nodes in the store at one moment.
 public struct StoreReading: Sendable, Equatable {
   /// A node's heartbeat. Gateways write none.
   public struct Heartbeat: Sendable, Equatable {
@@ -19,7 +19,6 @@ public struct StoreReading: Sendable, Equatable {
   /// Before the read began. Everything committed until then is included.
   public let startedAt: MonotonicTime
   public let endedAt: MonotonicTime
-  public let slots: [SlotRecord]
   /// Sorted by node id.
   public let heartbeats: [Heartbeat]
   /// How much older than usual heartbeats may be because the store is slow.
@@ -29,7 +28,7 @@ public struct StoreReading: Sendable, Equatable {
 
   /// - Parameter writeLatency: of this node's last heartbeat.
   public init(
-    startedAt: MonotonicTime, endedAt: MonotonicTime? = nil, slots: [SlotRecord], heartbeats: [Heartbeat],
+    startedAt: MonotonicTime, endedAt: MonotonicTime? = nil, heartbeats: [Heartbeat],
     writeLatency: Duration = .zero, isPlacementBounded: Bool = false
   ) {
     self.startedAt = startedAt
@@ -37,7 +36,6 @@ public struct StoreReading: Sendable, Equatable {
     // A heartbeat ages while it is committed, and again while the next one is.
     latency = max(self.endedAt - startedAt, writeLatency * 2)
     self.isPlacementBounded = isPlacementBounded
-    self.slots = slots
     self.heartbeats = heartbeats.sorted { $0.node < $1.node }
   }
 

@@ -23,7 +23,7 @@ extension Swim {
     if now >= nextPushPullAt {
       nextPushPullAt = now + deadlines.pushPullInterval
       if !ownership.isComplete { ownerIsMissing(now: now) }
-      if let member = peers.filter(\.isLive).map(\.record.member).randomElement(using: &generator) {
+      if let member = livePeers.randomElement(using: &generator).map({ peers[$0].record.member }) {
         sendState(.pushPull, to: member.address, node: member.node, &directives)
       }
     }

@@ -56,4 +56,12 @@ struct OwnershipTableTests {
     #expect(table[Slot(7)] == record(4, "c"))
     #expect(table.merge(storeRows: [record(5, "a")], startedAt: Scene.at(130)) == [Slot(7)])
   }
+
+  @Test("without further reads of the store, a refuted claim is believed again, because it may have been repeated")
+  func refutationExpires() {
+    var table = OwnershipTable()
+    _ = table.merge(record(5, "a"), now: Scene.at(100))
+    _ = table.merge(storeRows: [record(4, "b")], startedAt: Scene.at(110))
+    #expect([10_000, 10_200].map { table.merge(record(5, "a"), now: Scene.at($0)) } == [false, true])
+  }
 }

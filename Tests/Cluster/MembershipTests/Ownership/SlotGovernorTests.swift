@@ -12,6 +12,7 @@ private struct Seat {
   /// The age of each member's heartbeat, in milliseconds.
   var heartbeats: [(node: String, ageMillis: Int)] = [("a/1", 100)]
   var now = Scene.at(100_000)
+  var writeLatency = Duration.zero
 
   mutating func own(_ slots: Range<Int>, _ owner: String?, epoch: Int64 = 1) {
     for slot in slots {
@@ -22,11 +23,11 @@ private struct Seat {
   /// Reads the store in its present state.
   mutating func read() -> [SlotDirective] {
     let reading = StoreReading(
-      startedAt: now, slots: rows,
+      startedAt: now,
       heartbeats: heartbeats.map { beat in
         .init(
           node: NodeID(beat.node), name: String(beat.node.prefix { $0 != "/" }), age: .milliseconds(beat.ageMillis))
-      })
+      }, writeLatency: writeLatency)
     _ = table.merge(storeRows: rows, startedAt: now)
     governor.take(reading)
     return decide()
@@ -505,6 +506,33 @@ struct SlotGovernorTests {
     seat.own(slot.number..<(slot.number + 1), nil)
     #expect(claims(in: seat.pass(2900)).isEmpty)
     #expect(claims(in: seat.pass(3300)).map(\.slot) == [slot])
+  }
+
+  @Test("an outage of the store does not count towards an adoption")
+  func orphanInOutage() throws {
+    var seat = Seat.besideB()
+    let slot = try #require(seat.rows.first { $0.owner == NodeID("b/1") }?.slot)
+    seat.own(slot.number..<(slot.number + 1), nil)
+    for _ in 0..<3 {
+      #expect(claims(in: seat.pass(2900)).isEmpty)
+      seat.now = seat.now + .seconds(10)
+    }
+  }
+
+  @Test("with slow writes, a heartbeat may be older by as much", arguments: [(7000, false), (17_000, true)])
+  func slowWrites(ageMillis: Int, isSilent: Bool) {
+    var seat = Seat.besideB()
+    (seat.writeLatency, seat.heartbeats) = (.seconds(3), [("a/1", 3000), ("b/1", ageMillis)])
+    #expect(claims(in: seat.pass(5000)).isEmpty != isSilent)
+  }
+
+  @Test("a held slot that the rooms have dropped, or serve at a lost epoch, is claimed again")
+  func unserved() {
+    var seat = Seat.withAll()
+    var served = Dictionary(uniqueKeysWithValues: Slot.all.map { ($0, Epoch(1)) })
+    (served[Slot(3)], served[Slot(4)]) = (nil, Epoch(6))
+    #expect(seat.governor.reconcile(served: served) == [.lost(Slot(3), at: Epoch(1)), .lost(Slot(4), at: Epoch(6))])
+    #expect(claims(in: seat.pass(100)).map(\.slot) == [Slot(3), Slot(4)])
   }
 
   @Test("after the store has lost commits, nothing is held until it is claimed again")
