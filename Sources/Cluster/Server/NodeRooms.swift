@@ -99,7 +99,17 @@ struct RoomsService: Service {
   let logger: Logger
 
   func run() async throws {
-    await cancelWhenGracefulShutdown { await registry.runHousekeeping(clock: ContinuousClock()) }
+    // Its last calls of a slow store must not delay the drain.
+    async let housekeeping: Void = cancelWhenGracefulShutdown {
+      await registry.runHousekeeping(clock: ContinuousClock())
+    }
+    // It throws if the task is cancelled, which also ends the rooms.
+    try? await gracefulShutdown()
+    await stop()
+    await housekeeping
+  }
+
+  private func stop() async {
     gateway.beginDraining()
     guard let agent else {
       // Before rooms finish, because that would disconnect all clients at once.

@@ -151,10 +151,10 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       cluster: rooms.control(stats, address: settings.gateway.address),
       store: store)
     let cluster: [any Service] = rooms.member.map { [ClusterService(member: $0)] } ?? []
+    // The drain begins before services stop that may wait for the store.
     let own: [any Service] = [
-      RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger),
       StoreMetricsService(store: store, commitsRooms: true), ClusterStatsService(stats: stats, gateway: gateway),
-      readiness,
+      RoomsService(registry: rooms.registry, gateway: gateway, agent: rooms.member?.agent, logger: logger), readiness,
     ]
     let services = added.stoppedLast + cluster + added.stoppedAfterRooms + own + added.stoppedFirst
     try await run(gateway, rooms.member, services, rooms.succession(in: settings.store), beginning)
@@ -212,7 +212,7 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
       hindrance: { await readiness.reason() },
       cluster: MemberControl(agent: member.agent, stats: stats), store: store)
     var own: [any Service] = [
-      DrainService(gateway: gateway), ClusterStatsService(stats: stats, gateway: gateway), readiness,
+      ClusterStatsService(stats: stats, gateway: gateway), DrainService(gateway: gateway), readiness,
     ]
     if let store { own.append(StoreMetricsService(store: store, commitsRooms: false)) }
     try await run(gateway, member, own, SuccessionService(member: member), beginning)

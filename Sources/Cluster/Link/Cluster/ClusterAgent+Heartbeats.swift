@@ -8,6 +8,7 @@ import Synchronization
 /// Writes this node's heartbeats, regularly and on request, and yields its slots if that is slow.
 extension ClusterAgent {
   func beat(_ rooms: Rooms) async {
+    guard !state.withLock({ $0.hasLeft }) else { return }
     state.withLock { $0.latency.beginWrite(now: clock()) }
     do throws(StoreError) {
       try await writeHeartbeat(rooms)

@@ -15,6 +15,8 @@ extension ClusterAgent {
       state.lastDecision = now
       state.isDecisionDue = false
       metrics.owned.set(state.swim.ownership.slots(of: state.swim.me).count)
+      // The others claim what a drain has left over.
+      guard !state.hasLeft else { return [] }
       return state.governor?.decide(view: state.swim.view, ownership: state.swim.ownership, now: now) ?? []
     }
     carryOut(directives)
@@ -75,7 +77,7 @@ extension ClusterAgent {
     let handedOff = await rooms.registry.handOff([record.slot])
     var isReleased = true
     do throws(StoreError) {
-      try await rooms.store.release([record.slot: record.epoch])
+      try await rooms.releases.release(record)
     } catch {
       isReleased = false
       logger.warning("a slot cannot be handed off", metadata: ["slot": "\(record.slot)", "reason": "\(error.message)"])

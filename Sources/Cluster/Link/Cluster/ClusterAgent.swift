@@ -17,11 +17,13 @@ package final class ClusterAgent: Sendable {
     let registry: any HostedRooms
     let store: any RoomStore
     let server: RoomServer
+    let releases: ReleaseBatcher
 
     package init(registry: any HostedRooms, store: any RoomStore, server: RoomServer) {
       self.registry = registry
       self.store = store
       self.server = server
+      releases = ReleaseBatcher { slots throws(StoreError) in try await store.release(slots) }
     }
   }
 
@@ -60,6 +62,7 @@ package final class ClusterAgent: Sendable {
     var departures: [(record: MemberRecord, at: MonotonicTime)] = []
     var addresses: [PeerAddress: NodeID] = [:]
 
+    var hasLeft: Bool { swim.ownRecord.status == .left }
     var trustedLines: [any PeerLine] { trust.lines.filter { trust.trusts($0, swim) } }
   }
 
