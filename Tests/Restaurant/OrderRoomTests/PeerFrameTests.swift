@@ -79,6 +79,7 @@ struct PeerFrameTests {
         whole = released
       }
       switch frame {
+      case .heartbeatRequest(let time, _): try cutToReleased(.heartbeatRequest(at: time))
       case .heartbeatResponse(let full):
         try cutToReleased(
           .heartbeatResponse(

@@ -49,7 +49,7 @@ struct RandomFrames {
     case 20: .drain(generator.once(in: 2))
     case 21:
       .news(news())
-    case 22: .heartbeatRequest(at: MonotonicTime(nanoseconds: position().number))
+    case 22: .heartbeatRequest(at: MonotonicTime(nanoseconds: position().number), wantsSlots: generator.once(in: 2))
     case 23: .heartbeatResponse(heartbeatResponse())
     case 24: .settings([SharedSetting(generator.text(), key: nil, accepting: [text(), text()])])
     case 25: .subscription(TenantID(generator.text()), isWanted: generator.once(in: 2))

@@ -27,14 +27,22 @@ extension ClusterAgent {
 
   // MARK: - Requests
 
+  struct HeartbeatRequest {
+    let line: any PeerLine
+    let time: MonotonicTime
+    var wantsSlots: Bool
+  }
+
   /// Requests that wait share one write.
-  func received(heartbeatRequestAt time: MonotonicTime, on line: any PeerLine) {
+  func received(_ request: HeartbeatRequest) {
     guard let rooms else { return }
     let isFirst = state.withLock { state in
       // A write would bring back the heartbeat that the node deletes.
       guard !state.isLeaving else { return false }
       let waiting = state.heartbeatRequests
-      state.heartbeatRequests = (waiting ?? []).filter { $0.line !== line } + [(line, time)]
+      var merged = request
+      if waiting?.contains(where: { $0.line === request.line && $0.wantsSlots }) == true { merged.wantsSlots = true }
+      state.heartbeatRequests = (waiting ?? []).filter { $0.line !== request.line } + [merged]
       return waiting == nil
     }
     if isFirst { Task { await respondToHeartbeatRequests(rooms) } }
@@ -51,13 +59,13 @@ extension ClusterAgent {
       do throws(StoreError) {
         try await writeHeartbeat(rooms)
         let latency = state.withLock { max($0.writeLatency, $0.latency.maxLatency) }
-        let slots = requests.contains { $0.line.peer.kind == .gateway } ? try await rooms.store.slots() : []
+        let slots = requests.contains(where: \.wantsSlots) ? try await rooms.store.slots() : []
         let (table, isOnCopy) = (try await rooms.store.heartbeats(punctualWithin: .zero), isOnCopy)
-        for (line, time) in requests {
+        for request in requests {
           let response = HeartbeatResponse(
-            requestedAt: time, table: table, latency: latency, isOnCopy: isOnCopy,
-            slots: line.peer.kind == .gateway ? slots : [])
-          line.send(.heartbeatResponse(response))
+            requestedAt: request.time, table: table, latency: latency, isOnCopy: isOnCopy,
+            slots: request.wantsSlots ? slots : [])
+          request.line.send(.heartbeatResponse(response))
         }
       } catch {
         logger.warning("the heartbeat cannot be written", metadata: ["reason": "\(error.message)"])

@@ -88,7 +88,8 @@ extension ClusterAgent {
           state.withLock { $0.isReadingHeartbeats = true }
           Task { await readHeartbeats(from: store, punctualWithin: limit, startedAt: startedAt) }
         } else {
-          requestHeartbeats(from: state.withLock { $0.trust.proxy?.nodesToRead(now: clock()) ?? [] })
+          let nodes = state.withLock { $0.trust.proxy?.nodesToRead(now: clock()) ?? [] }
+          requestHeartbeats(from: nodes, wantsSlots: true)
         }
       }
     }
@@ -108,9 +109,10 @@ extension ClusterAgent {
     }
   }
 
-  func requestHeartbeats(from nodes: [NodeID]) {
+  func requestHeartbeats(from nodes: [NodeID], wantsSlots: Bool = false) {
     let lines = state.withLock { $0.trust.nodeLines }
-    for node in nodes { lines.last { $0.peer.node == node }?.send(.heartbeatRequest(at: clock())) }
+    let request = PeerFrame.heartbeatRequest(at: clock(), wantsSlots: wantsSlots)
+    for node in nodes { lines.last { $0.peer.node == node }?.send(request) }
   }
 
   /// Asks all nodes. Only those that can write to the store respond.

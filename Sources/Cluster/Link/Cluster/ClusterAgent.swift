@@ -33,7 +33,7 @@ package final class ClusterAgent: Sendable {
     var trust: PeerTrust
     var isReadingHeartbeats = false
     /// Nil while no task responds to them.
-    var heartbeatRequests: [(line: any PeerLine, time: MonotonicTime)]?
+    var heartbeatRequests: [HeartbeatRequest]?
     var latency = StoreLatencyMonitor()
     /// Of the last heartbeat that was written.
     var writeLatency = Duration.zero

@@ -45,7 +45,8 @@ package final class PeerRouter: PeerDelegate {
     case .gossip(let bytes): agent.received(gossip: bytes, on: connection)
     case .move(let slot, let node): if agent.trusts(connection) { agent.received(move: slot, to: node) }
     case .drain(let isDraining): if agent.trusts(connection) { agent.received(drain: isDraining) }
-    case .heartbeatRequest(let time): agent.received(heartbeatRequestAt: time, on: connection)
+    case .heartbeatRequest(let time, let wantsSlots):
+      agent.received(.init(line: connection, time: time, wantsSlots: wantsSlots))
     case .heartbeatResponse(let response): agent.received(response, from: connection.peer.node)
     case .settings(let settings): agent.received(settings, on: connection)
     case .news(var told):

@@ -40,7 +40,9 @@ extension PeerFrame {
       return .news(news)
     case .subscription: return try .subscription(TenantID(reader.name()), isWanted: reader.flag())
     case .tunnel: return try .tunnel(number: reader.unsigned(), TunnelMessage(from: &reader))
-    case .heartbeatRequest: return .heartbeatRequest(at: MonotonicTime(nanoseconds: try reader.signed()))
+    case .heartbeatRequest:
+      let time = MonotonicTime(nanoseconds: try reader.signed())
+      return .heartbeatRequest(at: time, wantsSlots: reader.isAtEnd ? false : try reader.flag())
     case .heartbeatResponse: return .heartbeatResponse(try HeartbeatResponse(from: &reader))
     case .settings:
       var settings: [SharedSetting] = []

@@ -140,9 +140,10 @@ extension PeerFrame {
       writer.write(type: .tunnel)
       writer.write(number)
       message.write(to: &writer, &bounds)
-    case .heartbeatRequest(let time):
+    case .heartbeatRequest(let time, let wantsSlots):
       writer.write(type: .heartbeatRequest)
       writer.write(signed: time.nanoseconds)
+      writer.write(wantsSlots)
     case .heartbeatResponse(let response):
       writer.write(type: .heartbeatResponse)
       response.write(to: &writer, &bounds)

@@ -30,8 +30,8 @@ package enum PeerFrame: Sendable, Equatable {
   case news(TenantNews)
   /// Stops or resumes a tenant's events on this connection.
   case subscription(TenantID, isWanted: Bool)
-  /// Asks a node to write its heartbeat and to read all. The response repeats the time.
-  case heartbeatRequest(at: MonotonicTime)
+  /// Asks a node to write its heartbeat and to read all, and perhaps the slots. The response repeats the time.
+  case heartbeatRequest(at: MonotonicTime, wantsSlots: Bool = false)
   case heartbeatResponse(HeartbeatResponse)
   /// The sender's settings that must agree with the receiver's.
   case settings([SharedSetting])

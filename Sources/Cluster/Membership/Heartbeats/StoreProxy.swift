@@ -12,7 +12,7 @@ public struct StoreProxy: Sendable {
   }
 
   private let deadlines: Deadlines
-  private var current: (node: NodeID, respondedAt: MonotonicTime)?
+  private var current: (node: NodeID, expiresAt: MonotonicTime)?
   private var candidates: [NodeID: Candidate] = [:]
   /// The dialed nodes that support heartbeat requests, in order.
   private var peers: [NodeID] = []
@@ -34,7 +34,7 @@ public struct StoreProxy: Sendable {
 
   /// The nodes to send a heartbeat request to, in place of a read.
   public mutating func nodesToRead(now: MonotonicTime) -> [NodeID] {
-    if let current, now - current.respondedAt <= deadlines.heartbeatFresh { return [current.node] }
+    if let current, now <= current.expiresAt { return [current.node] }
     current = nil
     return peers
   }
@@ -53,7 +53,8 @@ public struct StoreProxy: Sendable {
     if current?.node == node, response.table.history != verifier.table?.history { current = nil }
     let directives = current == nil ? consider(node, with: response, &verifier, now: now) : []
     guard current?.node == node else { return [] }
-    current = (node, now)
+    // If a slow store made this gateway ask all nodes, it would become slower still.
+    current = (node, now + deadlines.heartbeatFresh + (now - response.requestedAt))
     return directives + verifier.take(response.table, startedAt: response.requestedAt, now: now)
   }
 

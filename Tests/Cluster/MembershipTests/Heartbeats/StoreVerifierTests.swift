@@ -116,6 +116,16 @@ struct StoreVerifierTests {
     #expect(world.verified == "xy" && world.restarts == (store == "copy" ? 1 : 0))
   }
 
+  @Test func itKeepsAskingOneNodeWhileTheStoreIsSlow() throws {
+    let world = runningWorld(hasStore: false)
+    var (proxy, verifier) = (try #require(world.proxy), world.verifier)
+    let (node, table) = try (#require(proxy.node), #require(verifier.table))
+    let response = HeartbeatResponse(requestedAt: Scene.at(world.millis), table: table, latency: .zero, isOnCopy: false)
+    _ = proxy.receive(response, from: node, &verifier, now: Scene.at(world.millis + 2000))
+    let asked = [6000, 7000].map { proxy.nodesToRead(now: Scene.at(world.millis + $0)).count }
+    #expect(asked == [1, 2])
+  }
+
   @Test func itDoesNotFollowAStrayOnARecentCopyDuringAShortPartition() {
     var world = runningWorld(hasStore: false)
     world.stores["copy"] = world.stores["live"]
