@@ -126,6 +126,7 @@ extension SlotGovernor {
   mutating func forgetMoves() {
     pins = []
     reservations = [:]
+    adoptions = [:]
   }
 
   /// The node that should own a slot: an operator's choice, or else placement's.
@@ -165,15 +166,15 @@ extension SlotGovernor {
       let misplaced = Slot.all.count { ownership.owner(of: $0) != placement.owner(of: $0) }
       giverCount = max(1, min((misplaced + unwanted.count / 2) / unwanted.count, placement.candidates.count - 1))
     }
-    // A dead node's slots go first, and all nodes get the time to compute the same placement.
-    let isSettling = placement.isBounded && !isDraining && now - placedAt < deadlines.rebalanceDelay + storeLatency
     var directives: [SlotDirective] = []
     let atOnce = max(1, deadlines.handOffsAtOnce / giverCount)
     handOffNotBefore = max(handOffNotBefore, now - pauseBetweenHandOffs * atOnce)
     for record in unwanted where handingOff.count < atOnce {
       let slot = record.slot
       // A move by an operator is done at once, because it expires soon.
-      if isSettling || handOffNotBefore > now, reservations[slot] == nil { continue }
+      if isSettling(now: now) || isKept(slot, now: now) || handOffNotBefore > now, reservations[slot] == nil {
+        continue
+      }
       guard let next = wantedOwner(of: slot), canTake(next, view, reading: reading, now: now),
         !isLeftAlone(slot, now: now), handingOff[slot] == nil
       else { continue }
@@ -183,6 +184,13 @@ extension SlotGovernor {
     }
     return directives
   }
+
+  /// A dead node's slots go first, and all nodes get the time to compute the same placement.
+  func isSettling(now: MonotonicTime) -> Bool {
+    placement.isBounded && !isDraining && now - placedAt < deadlines.rebalanceDelay + storeLatency
+  }
+
+  func isKept(_ slot: Slot, now: MonotonicTime) -> Bool { adoptions[slot].map { now < $0.until } ?? false }
 
   /// Whether another node will be able to claim a slot that is handed to it.
   func canTake(_ node: NodeID, _ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> Bool {
@@ -211,9 +219,16 @@ extension SlotGovernor {
         guard answer else { continue }
       }
       claiming.append(SlotClaim(slot: slot, expected: known.epoch))
+      if wantedOwner(of: slot) != me { keepAdopted(slot, now: now) }
     }
     claimsMade += claiming.count
     return claiming.isEmpty ? [] : [.claim(claiming)]
+  }
+
+  private mutating func keepAdopted(_ slot: Slot, now: MonotonicTime) {
+    let last = adoptions[slot].flatMap { now - $0.until < deadlines.adoptionHoldMax ? $0.keptFor : nil }
+    let keptFor = min(last.map { $0 * 2 } ?? deadlines.adoptionHold, deadlines.adoptionHoldMax)
+    adoptions[slot] = (keptFor, now + storeLatency + keptFor)
   }
 
   mutating func findOrphans(_ view: ClusterView, _ ownership: OwnershipTable, reading: StoreReading, now: MonotonicTime)

@@ -9,6 +9,7 @@ public enum GovernorWait: String, Sendable, CaseIterable {
   case unknownOwner = "unknown_owner"
   case handOff = "hand_off"
   case nextOwner = "next_owner"
+  case settling
 
   public var explanation: String {
     switch self {
@@ -18,7 +19,8 @@ public enum GovernorWait: String, Sendable, CaseIterable {
     case .backoff: "claims or hand-offs have failed, or another node competes for the slots"
     case .unknownOwner: "their owner is not a member, and its heartbeat has not been seen to stop"
     case .handOff: "rooms have not finished their commits, or the store has not responded to a release"
-    case .nextOwner: "their next owner is suspect, has only just joined, or writes no heartbeats"
+    case .nextOwner: "their next owner is suspect, has only just joined, writes no heartbeats, or has not claimed them"
+    case .settling: "nodes keep joining or leaving, so the placement keeps changing"
     }
   }
 }
@@ -38,7 +40,8 @@ extension SlotGovernor {
     for slot in ownership.slots(of: me).sorted() {
       guard let next = wantedOwner(of: slot), next != me else { continue }
       if isLeftAlone(slot, now: now) { return .backoff }
-      if !canTake(next, view, reading: reading, now: now) { return .nextOwner }
+      if isKept(slot, now: now) || !canTake(next, view, reading: reading, now: now) { return .nextOwner }
+      if isSettling(now: now) { return .settling }
     }
     return nil
   }

@@ -8,7 +8,7 @@ public import RoomCore
 ///
 /// - *Claim* a slot that placement gives to this node and whose owner is nobody, an earlier run of this node, dead by
 ///   gossip, or without a heartbeat for long.
-/// - *Adopt* a slot that has stayed without a live owner, whatever placement says.
+/// - *Adopt* a slot that has stayed without a live owner, whatever placement says, and keep it for a time that doubles.
 /// - *Hand off* a slot that placement gives to another live node, a few at a time.
 /// - *Step down* from all slots when this node does not reach a majority of the nodes that write heartbeats. Until it
 ///   reaches one again it claims nothing. Others may claim its slots once gossip says that it is dead, even if its
@@ -58,6 +58,8 @@ public struct SlotGovernor: Sendable {
   var giverCount = 1
   /// Since when slots have been without a live owner, and could have been claimed.
   var orphans: [Slot: MonotonicTime] = [:]
+  /// For how long adopted slots are not handed off. Their next owner has just failed to claim them.
+  var adoptions: [Slot: (keptFor: Duration, until: MonotonicTime)] = [:]
   /// When a slot was last claimed or handed off.
   var progressAt = MonotonicTime.distantPast
   /// The rate of a drain, in rooms per second.

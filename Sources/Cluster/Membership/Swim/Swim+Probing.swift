@@ -72,9 +72,11 @@ extension Swim {
     let probe = probes[position]
     guard !probe.isConnecting, let target = index(of: probe.target) else { return }
     let address = peers[target].record.member.address
-    let others = peers.indices.filter {
-      $0 != target && peers[$0].record.status == .alive && peers[$0].connectingUntil <= lastEventAt
-    }
+    let alive = peers.indices.filter { $0 != target && peers[$0].record.status == .alive }
+    let connected = alive.filter { peers[$0].connectingUntil <= lastEventAt }
+    // Only a helper can save a member that has refused, so those that may still be connecting are better than none.
+    let isRefused = peers[target].suspicion?.refusedUntil != nil
+    let others = isRefused && connected.count < deadlines.indirectPings ? alive : connected
     let helpers = generator.sample(deadlines.indirectPings, of: others).map { peers[$0].record.member }
     for helper in helpers {
       send(

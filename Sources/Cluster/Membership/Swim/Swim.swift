@@ -201,12 +201,13 @@ public struct Swim: Sendable {
       return []
     }
     suspect(index, now: now, &directives)
-    if peers[index].suspicion?.refusedUntil == nil {
+    // Without the probe it is an ordinary suspicion, until the next connection is refused.
+    if peers[index].suspicion?.refusedUntil == nil, budget.spend(.refusalProbe) {
       let hasRefuted = peers[index].refusalsIgnoredUntil > .distantPast
       let grace = deadlines.refusalGrace * (hasRefuted ? slowdown() : 1)
       peers[index].suspicion?.refusedUntil = now + grace
       // If others still reach it, only this node is refused.
-      if budget.spend(.refusalProbe) { startProbe(of: node, isIndirectAtOnce: true, now: now, &directives) }
+      startProbe(of: node, isIndirectAtOnce: true, now: now, &directives)
     }
     spreadNews(now: now, &directives)
     return directives

@@ -263,6 +263,13 @@ public struct Deadlines: Sendable, Equatable {
   /// It covers nodes that disagree about placement. Less: slots move twice in a slow failover. More: they wait longer.
   public var orphanTimeout: Duration = .seconds(3)
 
+  /// How long a node keeps a slot that it has claimed for that reason. Default 5 s, doubled each time up to
+  /// `adoptionHoldMax`, or until placement changes.
+  ///
+  /// Less: the slot's rooms stall again sooner if its next owner still cannot claim. More: shares stay uneven for longer.
+  public var adoptionHold: Duration = .seconds(5)
+  public var adoptionHoldMax: Duration = .seconds(300)
+
   /// How long a node waits to claim or hand off slots before it logs the cause. Default 5 s.
   public var waitWarning: Duration = .seconds(5)
 

@@ -13,6 +13,7 @@ private struct Seat {
   var heartbeats: [(node: String, ageMillis: Int)] = [("a/1", 100)]
   var now = Scene.at(100_000)
   var writeLatency = Duration.zero
+  var isPlacementBounded = false
 
   mutating func own(_ slots: Range<Int>, _ owner: String?, epoch: Int64 = 1) {
     for slot in slots {
@@ -27,7 +28,7 @@ private struct Seat {
       heartbeats: heartbeats.map { beat in
         .init(
           node: NodeID(beat.node), name: String(beat.node.prefix { $0 != "/" }), age: .milliseconds(beat.ageMillis))
-      }, writeLatency: writeLatency)
+      }, writeLatency: writeLatency, isPlacementBounded: isPlacementBounded)
     _ = table.merge(storeRows: rows, startedAt: now)
     governor.take(reading)
     return decide()
@@ -508,6 +509,23 @@ struct SlotGovernorTests {
     #expect(claims(in: seat.pass(3300)).map(\.slot) == [slot])
   }
 
+  @Test("an adopted slot is kept for longer each time")
+  func adoptedSlotStays() throws {
+    var seat = Seat.besideB()
+    let slot = try #require(seat.rows.first { $0.owner == NodeID("b/1") }?.slot)
+    func adopt() {
+      seat.own(slot.number..<(slot.number + 1), nil, epoch: seat.rows[slot.number].epoch.number)
+      for _ in 0..<70 where seat.governor.epoch(of: slot) == nil { _ = seat.grant(seat.pass(100)) }
+    }
+    for seconds in [5, 10, 20] {
+      adopt()
+      let epoch = try #require(seat.governor.epoch(of: slot))
+      #expect(seat.pass(seconds * 1000 - 100).isEmpty)
+      #expect(seat.pass(100) == [.handOff(seat.rows[slot.number], to: NodeID("b/1"))])
+      seat.governor.handOffEnded(slot, at: epoch, rooms: 0, released: true, now: seat.now)
+    }
+  }
+
   @Test("an outage of the store does not count towards an adoption")
   func orphanInOutage() throws {
     var seat = Seat.besideB()
@@ -552,6 +570,9 @@ struct SlotGovernorTests {
     case .minority: seat.heartbeats += ["c/1", "d/1", "e/1"].map { ($0, 100) }
     case .claim, .backoff: seat.view = Scene.view([Scene.record("a"), Scene.record("b", .left)])
     case .unknownOwner: seat.view = Scene.view([Scene.record("a")])
+    case .settling:
+      seat.isPlacementBounded = true
+      seat.view = Scene.view([Scene.record("a"), Scene.record("b", weight: 200)])
     case .handOff, .nextOwner:
       seat.view = Scene.view([Scene.record("a"), Scene.record("b", cause == .handOff ? .alive : .suspect, weight: 200)])
     }

@@ -184,6 +184,17 @@ struct SwimTests {
     #expect(a.status("b") == .suspect)
   }
 
+  @Test("a refusal kills no member for which no helper was asked", arguments: [true, false])
+  func refusedByMany(isConnected: Bool) {
+    let names = (0..<9).map { "n\($0)" }
+    var a = Driven(knowing: names.map { Scene.record($0) } + [b], isConnected: isConnected)
+    for name in names { a.refuse(name) }
+    a.pass(100)
+    let probed = a.sent.compactMap { if case .pingRequest(_, let target, _) = $0.body { target } else { nil } }
+    let dead = names.filter { a.status($0) == .dead }
+    #expect(!dead.isEmpty && dead.allSatisfy { probed.contains(NodeID("\($0)/1")) })
+  }
+
   @Test("a new run of a name ends the old one at once, and old gossip does not bring it back")
   func newLife() {
     var a = Driven(knowing: [b])
