@@ -14,6 +14,8 @@ final class PeerTunnels: Sendable {
   private enum Role {
     /// At the origin, with the relays to try next.
     case opening(target: NodeID, fallbacks: ArraySlice<any PeerLine>)
+    /// At the target, until the origin uses it.
+    case accepted(TunnelLine)
     case endpoint(TunnelLine)
     case relay(to: TunnelHop)
   }
@@ -108,7 +110,7 @@ final class PeerTunnels: Sendable {
     }
     if target == me {
       let line = TunnelLine(to: origin, over: hop, of: self)
-      state.withLock { $0[hop] = .endpoint(line) }
+      state.withLock { $0[hop] = .accepted(line) }
       server.connected(line)
       send(.accept, on: hop)
     } else if let next = table.line(to: target), next.carriesTunnels,
@@ -145,6 +147,14 @@ final class PeerTunnels: Sendable {
     case (.close, _): end(hop, .closedByPeer)
     case (.accept, .opening(let target, _)?): accepted(by: target, on: hop)
     case (.accept, .relay(let next)?), (.data, .relay(let next)?): send(message, on: next)
+    case (.data, .accepted(let line)?):
+      let isOpen = state.withLock { state in
+        // A direct connection may have ended it meanwhile.
+        state[hop] = state[hop].map { _ in .endpoint(line) }
+        return state[hop] != nil
+      }
+      if isOpen { server?.cutOthers(than: line) }
+      return received(message, on: hop)
     case (.data(let bytes), .endpoint(let line)?): return line.read(bytes).map { ($0, line) }
     default: close(hop, .violation("a tunnel's message is out of order"))
     }
@@ -177,7 +187,7 @@ final class PeerTunnels: Sendable {
     case nil: break
     case .opening(let target, let fallbacks)?: open(to: target, through: fallbacks)
     case .relay(let next)?: if state.withLock({ $0[next].take() }) != nil { next.send(.close) }
-    case .endpoint(let line)?:
+    case .accepted(let line)?, .endpoint(let line)?:
       logger.info("the tunnel to \(line.peer.name) has ended: \(reason)")
       server?.disconnected(line)
       guard let remote = table.remove(line) else { return }

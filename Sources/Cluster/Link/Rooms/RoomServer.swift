@@ -46,12 +46,17 @@ package final class RoomServer: Sendable {
   // MARK: - From connections
 
   package func connected(_ connection: any PeerLine) {
-    let older = visitors.withLock { visitors in
-      defer { visitors[ObjectIdentifier(connection)] = Visitor(connection) }
-      return visitors.values.map(\.connection).filter { $0.peer.node == connection.peer.node }
+    visitors.withLock { $0[ObjectIdentifier(connection)] = Visitor(connection) }
+    // The origin of a tunnel may have connected directly meanwhile, and then does not use it.
+    if !(connection is TunnelLine) { cutOthers(than: connection) }
+  }
+
+  /// A late copy of an operation could be applied after its retry was refused. The network replaces direct connections.
+  func cutOthers(than connection: any PeerLine) {
+    let lines = visitors.withLock { $0.values.map(\.connection) }
+    for line in lines where line !== connection && line.peer.node == connection.peer.node {
+      if line is TunnelLine || connection is TunnelLine { line.cut(.replaced) }
     }
-    // A late copy of an operation could be applied after its retry was refused. The network replaces direct connections.
-    for line in older where line is TunnelLine || connection is TunnelLine { line.cut(.replaced) }
   }
 
   package func disconnected(_ connection: any PeerLine) {

@@ -126,7 +126,8 @@ struct TunnelTests {
     }
   }
 
-  @Test("a tunnel ends the connection that its origin has given up, so that nothing arrives late on it")
+  @Test(
+    "only a tunnel that is used ends the connection that its origin has given up, so that nothing arrives late on it")
   func replacesConnection() async throws {
     try await withServer { server async throws in
       let (origin, relay, target) = (Peer("origin", server), Peer("relay", server), Peer("target", server))
@@ -134,7 +135,10 @@ struct TunnelTests {
       _ = origin.agent.table.remove(old)
       origin.dial(relay)
       relay.dial(target)
-      #expect(origin.findOwner() != nil && old.send(.ping(0)) == .closed)
+      let owner = try #require(origin.findOwner())
+      #expect(old.state.withLock { $0.other != nil })
+      #expect(await owner.read(Self.room, for: nil) == .empty)
+      #expect(old.send(.ping(0)) == .closed)
     }
   }
 
