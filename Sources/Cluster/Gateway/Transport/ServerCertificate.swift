@@ -12,8 +12,11 @@ package struct ServerTLS: Sendable {
   let contextForHTTP1: NIOSSLContext
   let chain: [NIOSSLCertificate]
 
-  /// The earliest expiry in the chain, in seconds since 1970.
-  var expirySeconds: Double { Double(chain.map(\.notValidAfter).reduce(.max, min)) }
+  /// The earliest expiry in the chain, in seconds since 1970. What has expired beyond the issuer is not needed.
+  var expirySeconds: Double {
+    let needed = chain.prefix(2) + chain.dropFirst(2).filter { $0.notValidAfter > time(nil) }
+    return Double(needed.map(\.notValidAfter).reduce(.max, min))
+  }
 }
 
 extension ServerCertificate {

@@ -3,8 +3,10 @@ import SwiftASN1
 import X509
 
 extension NIOSSLCertificate {
-  /// Nil if swift-certificates, which is stricter than BoringSSL, cannot read it.
-  var parsed: Certificate? { try? Certificate(derEncoded: toDERBytes()) }
+  /// - Throws: if swift-certificates, which is stricter than BoringSSL, cannot read it.
+  func parse() throws -> Certificate { try Certificate(derEncoded: toDERBytes()) }
+
+  var parsed: Certificate? { try? parse() }
 
   /// The earliest expiry from this certificate to its authority, in seconds since 1970. Of several paths the one that
   /// lasts longest counts, and authorities that are on none do not.

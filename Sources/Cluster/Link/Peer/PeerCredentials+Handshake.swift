@@ -5,7 +5,7 @@ import NIOSSL
 
 extension PeerCredentials.TLS {
   func makeHandler(isDialer: Bool) throws -> NIOSSLHandler {
-    let verify = verifier?.callback(peerIsServer: isDialer)
+    let verify = try? verifier.get()?.callback(peerIsServer: isDialer)
     return isDialer
       ? try NIOSSLClientHandler(
         context: client, serverHostname: nil, customVerificationCallback: verify, configuration: .init())

@@ -15,8 +15,8 @@ package final class PeerCredentials: Sendable {
   package struct TLS: Sendable {
     let server: NIOSSLContext
     let client: NIOSSLContext
-    /// Nil if the TLS library verifies peers.
-    let verifier: SameSubjectVerifier?
+    /// Without one, the TLS library verifies peers.
+    let verifier: Result<SameSubjectVerifier?, any Error>
     /// The earliest expiry from the process's own certificate to its authority, in seconds since 1970.
     let expirySeconds: Double
   }
@@ -113,7 +113,7 @@ extension PeerCertificate {
         client.certificateVerification = .noHostnameVerification
         return PeerCredentials.TLS(
           server: try NIOSSLContext(configuration: server), client: try NIOSSLContext(configuration: client),
-          verifier: SameSubjectVerifier(authorities: roots, own: own),
+          verifier: Result { try SameSubjectVerifier(authorities: roots, own: own) },
           expirySeconds: Double(own.chainExpiry(issuers: certificates + roots)))
       } catch let error as UnusableFiles {
         throw error

@@ -98,6 +98,10 @@ package final class PeerNetwork: Sendable {
     logger.info(
       "the certificate chain for peers expires at \(Date(timeIntervalSince1970: tls.expirySeconds).formatted(.iso8601))"
     )
+    if case .failure(let error) = tls.verifier {
+      logger.warning(
+        "the authorities for peers must have different subjects, because a certificate fails strict parsing: \(error)")
+    }
     if let defect = credentials.certificateDefect { logger.warning("peers may not be able to connect: \(defect)") }
   }
 

@@ -13,11 +13,14 @@ struct SameSubjectVerifier: Sendable {
 
   private let roots: CertificateStore
 
-  /// Nil if all subjects differ, or if only BoringSSL can read the certificates.
-  init?(authorities: [NIOSSLCertificate], own: NIOSSLCertificate) {
-    let parsed = authorities.compactMap(\.parsed)
-    guard parsed.count == authorities.count, own.parsed != nil, Set(parsed.map(\.subject)).count < Set(parsed).count
-    else { return nil }
+  /// Nil if all subjects differ.
+  ///
+  /// - Throws: if only BoringSSL can read a certificate.
+  init?(authorities: [NIOSSLCertificate], own: NIOSSLCertificate) throws {
+    guard authorities.count > 1 else { return nil }
+    let parsed = try authorities.map { try $0.parse() }
+    guard Set(parsed.map(\.subject)).count < Set(parsed).count else { return nil }
+    _ = try own.parse()
     roots = CertificateStore(parsed)
   }
 
