@@ -13,6 +13,8 @@ final class ReleaseBatcher: Sendable {
   /// Nil while nothing is written. At most `Deadlines.handOffsAtOnce`.
   private let waiting = Mutex<[Request]?>(nil)
 
+  var waitingCount: Int { waiting.withLock { $0?.count ?? 0 } }
+
   init(write: @escaping Write) { self.write = write }
 
   func release(_ record: SlotRecord) async throws(StoreError) {
