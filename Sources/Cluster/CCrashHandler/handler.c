@@ -57,6 +57,8 @@ static void handle(int number, siginfo_t *info, void *context) {
   wait_for(&reported, timeout_seconds * 1000L);
   // A backtrace takes seconds, in which peers and clients must not wait for this process.
   stonepot_close_sockets();
+  // For a slow reader, the backtrace would displace the lines with the cause.
+  stonepot_flush_output();
   for (int index = 0; index < signal_count; index++) sigaction(fatal_signals[index], &previous[index], NULL);
   // Swift's handler catches its own faults when it reads memory. A blocked one would end the process before the flush.
   sigset_t own;

@@ -180,7 +180,8 @@ static bool is_empty(const struct queue *queue) {
 
 void stonepot_flush_output(void) {
   const int step_millis = 10;
-  int waited = 0;
+  // For all flushes of a process that ends.
+  static atomic_int waited;
   for (int index = 0; index < queue_count; index++) {
     for (; !is_empty(&queues[index]) && waited < flush_millis + last_millis; waited += step_millis) {
       if (waited >= flush_millis) max_backlog = last_bytes;
