@@ -99,7 +99,9 @@ extension StoreAddress {
     switch self {
     case .sqlite(let path): return StoreFiles(path: path).forbidden == nil
     case .postgres(let url):
-      return await !PostgresStore.isRefusedForGood(PostgresConfiguration(url: url, history: ""))
+      var configuration = PostgresConfiguration(url: url, history: "")
+      configuration.firstLookupTimeout = .zero
+      return await !PostgresStore.isRefusedForGood(configuration)
     }
   }
 }

@@ -90,12 +90,16 @@ package enum StoreAddress: CustomStringConvertible {
       configuration.commitsRooms = commitsRooms
       if historyChanged != nil {
         (configuration.markInterval, configuration.clock) = (.milliseconds(750), WallClock.checked)
+        configuration.firstLookupTimeout = Self.serverLookupTimeout
       }
       if takesLong { configuration.answerTimeout = .seconds(3600) }
       if let connections { configuration.sessions = connections - 1 }
       return try await PostgresStore.open(configuration)
     }
   }
+
+  /// Enough to pass over one DNS server that is down. A server that cannot open its store tries again.
+  private static let serverLookupTimeout = Duration.seconds(6)
 
   private static func makeFolder(of path: String) throws(StartFailure) {
     let directory = URL(fileURLWithPath: path).deletingLastPathComponent()

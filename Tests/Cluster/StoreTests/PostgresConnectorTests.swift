@@ -38,6 +38,20 @@ struct PostgresConnectorTests {
     await until { gate.waiting == 1 }
   }
 
+  @Test func aStandbysNameIsLookedUpBeforeItIsNeeded() async throws {
+    let server = try await PostgresServer.shared()
+    let names = Mutex<[String]>([])
+    var settings = PostgresConfiguration.patient(
+      server.url(of: "postgres").replacing(#/host=[^&]*/#) { $0.0 + ",standby" })
+    settings.connector = PostgresConnector(
+      resolver: PostgresResolver { name in
+        names.withLock { $0.append(name) }
+        return .failure(.temporary)
+      })
+    try PostgresConnection(settings).run("SELECT 1")
+    await until { names.withLock { $0 } == ["standby"] }
+  }
+
   @Test func addressesOutlastTheDNSServerButNotTheirName() throws {
     let results = Mutex<[PostgresResolver.Addresses]>([
       .success(["127.0.0.1"]), .failure(.temporary), .failure(.init(code: EAI_NONAME)),

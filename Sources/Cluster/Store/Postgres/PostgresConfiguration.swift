@@ -45,6 +45,9 @@ public struct PostgresConfiguration: Sendable {
   /// After how long the server ends a session whose process is silent, 15 s by default. Longer: those of a vanished
   /// process fill the server for longer. Shorter: more pings.
   public var idleTimeout = Duration.seconds(15)
+  /// How long the first connection waits for a host name while no server that is in use has accepted it, 30 s by default.
+  /// Shorter: a command fails with a slow DNS server. Longer: a name that hangs delays the start.
+  public var firstLookupTimeout = Duration.seconds(30)
   /// Connections for everything except commits, 4 by default. Each costs a server process.
   public var sessions = 4
   /// How many calls may run or wait on these, 65 536 by default. Further calls fail and may be repeated.

@@ -12,21 +12,25 @@ final class PostgresConnector: Sendable {
   private let refusals = Mutex<[Host: (failure: PostgresFailure, backoff: LoginBackoff)]>([:])
   private let hasConnected = Atomic(false)
 
-  init(resolver: PostgresResolver = PostgresResolver()) { self.resolver = resolver }
+  init(resolver: PostgresResolver = .system) { self.resolver = resolver }
 
   func connect(_ settings: PostgresConfiguration, to only: Host?) throws(PostgresFailure) -> OpaquePointer {
     let login = try PostgresLogin(settings)
-    var attempts = (only.map { [$0] } ?? login.hosts).map { (host: $0, lookupTimeout: Self.lookupTimeout) }[...]
+    let isFirst = only == nil && !hasConnected.load(ordering: .relaxed)
+    // A standby's addresses must be known before a DNS outage.
+    if isFirst { for name in login.hosts.compactMap(Self.name) { resolver.lookUp(name) } }
+    var attempts = (only.map { [$0] } ?? login.hosts).map { (host: $0, isRetry: false) }[...]
     var failures: [PostgresFailure] = []
-    while let (host, timeout) = attempts.popFirst() {
+    while let (host, isRetry) = attempts.popFirst() {
       do throws(PostgresFailure) {
-        if let addresses = try addresses(of: host, timeout: timeout) {
+        if let addresses = try addresses(of: host, timeout: isRetry ? settings.firstLookupTimeout : Self.lookupTimeout)
+        {
           return try connect(login, toAnyOf: addresses)
         }
-        guard timeout == Self.lookupTimeout, only == nil, !hasConnected.load(ordering: .relaxed) else {
+        guard isFirst, !isRetry else {
           throw .lost("the lookup of the host name \"\(host["host"] ?? "")\" has timed out")
         }
-        attempts.append((host, Self.firstLookupTimeout))
+        attempts.append((host, true))
       } catch {
         failures.append(error)
       }
@@ -35,19 +39,23 @@ final class PostgresConnector: Sendable {
   }
 
   /// For a host that must not be passed over because its name is slow.
-  func awaitLookup(of host: Host) throws(PostgresFailure) {
-    _ = try addresses(of: host, timeout: Self.firstLookupTimeout)
+  func awaitLookup(of host: Host, timeout: Duration) throws(PostgresFailure) {
+    _ = try addresses(of: host, timeout: timeout)
   }
 
   /// After it the next host is tried, and the lookup goes on for a later attempt.
   private static let lookupTimeout = Duration.milliseconds(500)
-  /// For a first connection that no other host has accepted, because commands make no later attempt.
-  private static let firstLookupTimeout = Duration.seconds(30)
+
+  /// Nil if there is nothing to look up.
+  private static func name(of host: Host) -> String? {
+    guard host["hostaddr"] == nil, let name = host["host"], !name.hasPrefix("/"), !name.hasPrefix("@") else {
+      return nil
+    }
+    return name
+  }
 
   private func addresses(of host: Host, timeout: Duration) throws(PostgresFailure) -> [Host]? {
-    guard host["hostaddr"] == nil, let name = host["host"], !name.hasPrefix("/"), !name.hasPrefix("@") else {
-      return [host]
-    }
+    guard let name = Self.name(of: host) else { return [host] }
     // TLS and the password file still use the name.
     return try resolver.addresses(of: name, timeout: timeout)?.map { host.merging(["hostaddr": $0]) { $1 } }
   }

@@ -22,7 +22,7 @@ enum PostgresPrimaries {
     for host in hosts {
       do {
         // A starting process chooses once. A running one has looked up its server before.
-        if present == nil { try settings.connector.awaitLookup(of: host) }
+        if present == nil { try settings.connector.awaitLookup(of: host, timeout: settings.firstLookupTimeout) }
         let other = try PostgresDatabase.connect(settings, host: host, isFirst: present == nil)
         let its = other.greeting.timeline
         guard its.system == timeline.system, its != timeline, its == present ?? its else { continue }

@@ -14,24 +14,35 @@ final class PostgresResolver: Sendable {
     let code: Int32
   }
 
+  typealias Lookup = (done: DispatchGroup, startedAt: DispatchTime)
+
+  /// Shared, so that a slow lookup serves a later attempt to open the store.
+  static let system = PostgresResolver(systemLookUp)
+
   private struct Name {
-    var lookup: (done: DispatchGroup, startedAt: DispatchTime)?
+    var lookup: Lookup?
     var last: Addresses?
   }
 
   private let names = Mutex<[String: Name]>([:])
-  private let lookUp: @Sendable (String) -> Addresses
+  private let resolve: @Sendable (String) -> Addresses
 
-  init(lookUp: @escaping @Sendable (String) -> Addresses = PostgresResolver.systemLookUp) { self.lookUp = lookUp }
+  init(_ resolve: @escaping @Sendable (String) -> Addresses) { self.resolve = resolve }
 
-  /// - Parameter timeout: from the start of the lookup, which callers share.
-  /// - Returns: after the timeout, the previous lookup's result; nil if there is none.
-  func addresses(of name: String, timeout: Duration) throws(PostgresFailure) -> [String]? {
-    let lookup = names.withLock { names in
+  /// Starts a lookup, unless one is running.
+  @discardableResult
+  func lookUp(_ name: String) -> Lookup {
+    names.withLock { names in
       let lookup = names[name]?.lookup ?? (done: start(name), startedAt: .now())
       names[name, default: Name()].lookup = lookup
       return lookup
     }
+  }
+
+  /// - Parameter timeout: from the start of the lookup, which callers share.
+  /// - Returns: after the timeout, the previous lookup's result; nil if there is none.
+  func addresses(of name: String, timeout: Duration) throws(PostgresFailure) -> [String]? {
+    let lookup = lookUp(name)
     _ = lookup.done.wait(timeout: lookup.startedAt + .milliseconds(Int(timeout.clampedMillis)))
     do throws(LookupFailure) {
       return try names.withLock { $0[name]?.last }?.get()
@@ -44,7 +55,7 @@ final class PostgresResolver: Sendable {
     let done = DispatchGroup()
     done.enter()
     Thread.detachNewThread { [self] in
-      let result = lookUp(name)
+      let result = resolve(name)
       names.withLock { $0[name] = Name(last: result == .failure(.temporary) ? $0[name]?.last ?? result : result) }
       done.leave()
     }
