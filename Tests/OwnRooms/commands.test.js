@@ -1,6 +1,7 @@
 // The commands `admin` and `store` of a library program.
 
 import assert from "node:assert/strict";
+import { DatabaseSync } from "node:sqlite";
 import { Session } from "../../Sources/Page/client/session.js";
 import { Deployment, STONEPOT, TEST_ROOMS, until, VOTE } from "./deployment.js";
 
@@ -96,6 +97,31 @@ Deno.test("a store is backed up while it is used, checked, and restored with a n
   assert.equal((await site.read("late")).seq, 0);
   const early = await site.read("early");
   assert(early.history !== history && renewed.includes(early.history));
+});
+
+Deno.test("the feature level of an earlier release stays until the store is finalized", async () => {
+  await using site = new Site();
+  const query = (/** @type {string} */ sql) => {
+    const database = new DatabaseSync(`${site.folder}/rooms.sqlite`);
+    const rows = database.prepare(`${sql} WHERE key = 'feature_level'`).all();
+    database.close();
+    return rows[0]?.value;
+  };
+  await run(["store", "finalize", ...site.store], { code: 1 });
+  await site.start(0, ["serve"]);
+  await site.openVote("early");
+  await site.kill(0);
+  const current = query("SELECT value FROM meta");
+  query("UPDATE meta SET value = '5'");
+
+  await site.start(0, ["serve"]);
+  await run(["store", "finalize", ...site.store], { code: 1 });
+  await site.kill(0);
+  assert.equal(query("SELECT value FROM meta"), "5");
+  assert.match(await run(["store", "finalize", ...site.store]), /the upgrade is complete/);
+  assert.equal(query("SELECT value FROM meta"), current);
+  await site.start(0, ["serve"]);
+  assert.equal((await site.read("early")).seq, 1);
 });
 
 Deno.test("only a room's own program replays it", async () => {

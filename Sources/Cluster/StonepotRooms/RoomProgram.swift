@@ -37,10 +37,11 @@ private struct AdminCommand<Application: CommandApplication>: ParsableCommand {
 private struct StoreCommand<Application: CommandApplication>: ParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
-      commandName: "store", abstract: "Export, import, check, back up and restore a store.",
+      commandName: "store", abstract: "Export, import, check, back up, restore and upgrade a store.",
       subcommands: [
         ExportStore<Application>.self, ImportStore<Application>.self, CheckStore<Application>.self,
         BackUpStore<Application>.self, RestoreStore<Application>.self, NewHistory<Application>.self,
+        FinalizeStore<Application>.self,
       ])
   }
 }

@@ -34,7 +34,7 @@ public struct StoreStatistics: Sendable, Equatable {
   public var hasTwoPrimaries = false
   /// How far the system's clock is ahead of the store's; nil if that is the same clock.
   public var clockOffset: Duration?
-  /// The store's `FeatureLevel` as of the latest `slots()`, or of its opening for writing.
+  /// The store's `FeatureLevel` as of the latest `slots()`.
   public var featureLevel: Int = 0
 
   public init() {}

@@ -107,6 +107,7 @@ struct PostgresHeartbeatTests {
     try await writeAll(first)
     try await second.beat(b, address: "", pid: 1)
     #expect(try raw.query("SELECT count(*) FROM heartbeats") == ["0"])
+    _ = try await reader.slots()
     #expect(reader.statistics.featureLevel == 5)
     var last = try await reader.nodes()
     try raw.query("UPDATE meta SET value = '6' WHERE key = 'feature_level'")
@@ -119,6 +120,19 @@ struct PostgresHeartbeatTests {
     _ = try await reader.slots()
     #expect(reader.statistics.featureLevel == 6)
     for store in [first, second, reader] { await store.close() }
+  }
+
+  @Test(arguments: [5, 6]) func recentMarksShowAnOlderRelease(level: Int) async throws {
+    try await open().close()
+    try raw.query(
+      "DELETE FROM meta WHERE key LIKE 'mark %'; UPDATE meta SET value = '\(level)' WHERE key = 'feature_level'")
+    let store = try await open()
+    try await writeAll(store)
+    #expect(try await !store.isUsedByOtherRelease(within: hour * 3))
+    try raw.query("INSERT INTO meta VALUES ('mark older', \(PostgresMark.time(hour * 2)))")
+    #expect(try await store.isUsedByOtherRelease(within: hour * 3))
+    #expect(try await !store.isUsedByOtherRelease(within: hour))
+    await store.close()
   }
 
   @Test func aHeartbeatThatAFailoverTakesBackIsLateUntilTheNextOne() async throws {

@@ -73,6 +73,9 @@ public struct PostgresConfiguration: Sendable {
     self.history = history
   }
 
+  /// Of this process's `PostgresMark`.
+  var markKey: String { CopiedSchema.markPrefix + history + PostgresMark.levelSuffix }
+
   var pingInterval: Duration { idleTimeout / 3 }
 
   var migrations: [SchemaStep] {

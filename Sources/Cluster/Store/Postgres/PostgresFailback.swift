@@ -37,7 +37,7 @@ struct PostgresFailback: Sendable {
     if refused.history != greeting.identity.history { return true }
     let consents = previous.map { $0.timeline == greeting.timeline && .now - $0.leftAt < Self.maxAbsence } ?? false
     try PostgresStandby.admitWrite(on: connection)
-    let key = consents ? Self.consentPrefix + CopiedSchema.markPrefix + settings.history : Self.objectionKey
+    let key = consents ? Self.consentPrefix + settings.markKey : Self.objectionKey
     try PostgresMark.touch(key, on: connection)
     guard consents, .now - refused.since >= settings.failoverTimeout else { return false }
     let lastUsed = "(SELECT max(value) FROM marks)::int8"

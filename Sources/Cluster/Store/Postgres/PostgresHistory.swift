@@ -120,9 +120,6 @@ final class PostgresHistory: Sendable {
   /// The present server's timeline.
   var timeline: PostgresTimeline { state.withLock { $0.timeline } }
 
-  /// As a new connection has last found it.
-  var featureLevel: Int { state.withLock { $0.verified?.featureLevel ?? 0 } }
-
   func report(to statistics: inout StoreStatistics) {
     state.withLock { state in
       statistics.historyChanges = state.historyChanges
@@ -164,7 +161,7 @@ final class PostgresHistory: Sendable {
   ///
   /// - Throws: as for commits.
   func mark(on connection: PostgresConnection) throws(PostgresFailure) {
-    let (mark, history) = try PostgresMark.write(of: settings.history, on: connection)
+    let (mark, history) = try PostgresMark.write(key: settings.markKey, on: connection)
     let known = state.withLock { $0 }
     if connection.timeline == known.timeline {
       adopt(StoreIdentity(cluster: known.identity.cluster, history: history))
@@ -267,7 +264,7 @@ final class PostgresHistory: Sendable {
 
   /// Whether the server has this process's last mark, and its last commit if that is later.
   private func hasWitnesses(_ last: Confirmed, on connection: PostgresConnection) throws -> Bool {
-    if let mark = last.mark, try !mark.isStored(of: settings.history, on: connection) { return false }
+    if let mark = last.mark, try !mark.isStored(key: settings.markKey, on: connection) { return false }
     return try last.commitAfterMark.map { try PostgresCommits.has($0.commit, on: connection) } ?? true
   }
 

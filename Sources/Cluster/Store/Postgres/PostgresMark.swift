@@ -45,11 +45,10 @@ struct PostgresMark: Sendable {
 
   /// - Returns: also the store's history id.
   static func write(
-    of process: String, on connection: PostgresConnection
+    key: String, on connection: PostgresConnection
   ) throws(PostgresFailure) -> (mark: PostgresMark, history: String) {
     let sentAt = connection.clock.now
     let statement = connection.server.showsReplication ? write : writeWithoutReplication
-    let key = CopiedSchema.markPrefix + process
     let legacy = try connection.runLegacy(statement.legacy, [.text(key)])
     let result =
       if let legacy { legacy } else {
@@ -86,6 +85,16 @@ struct PostgresMark: Sendable {
       """)
   }
 
+  // MARK: During an upgrade
+
+  /// Ends the keys of this release's marks.
+  static let levelSuffix = " level \(FeatureLevel.current.rawValue)"
+
+  /// Whether a process of another release has left a mark within this time.
+  static func isAnyOfOtherRelease(within age: Duration, on connection: PostgresConnection) throws -> Bool {
+    try exists("SELECT FROM marks WHERE value > \(time(age)) AND key NOT LIKE '%\(levelSuffix)'", on: connection)
+  }
+
   // MARK: After a failover
 
   /// Whether any process has left a mark within this time.
@@ -94,8 +103,8 @@ struct PostgresMark: Sendable {
   }
 
   /// Whether this mark or a later one is stored.
-  func isStored(of process: String, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
-    let values: [RecordValue] = [.text(CopiedSchema.markPrefix + process), .text("\(writtenAt)")]
+  func isStored(key: String, on connection: PostgresConnection) throws(PostgresFailure) -> Bool {
+    let values: [RecordValue] = [.text(key), .text("\(writtenAt)")]
     return try Self.exists("SELECT FROM marks WHERE key = $1 AND value >= $2", values, on: connection)
   }
 

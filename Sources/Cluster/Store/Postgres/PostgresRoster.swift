@@ -26,9 +26,8 @@ final class PostgresRoster: Sendable {
 
   private let slots = Mutex(Slots())
   private let heartbeats = Mutex<[Heartbeat]>([])
-  let featureLevel: Atomic<Int>
-
-  init(featureLevel: Int) { self.featureLevel = Atomic(featureLevel) }
+  /// As of the last read of the slots.
+  let featureLevel = Atomic(0)
 
   /// 48 bits, so that sums do not overflow.
   private static func hash(of text: String, seed: String) -> String {

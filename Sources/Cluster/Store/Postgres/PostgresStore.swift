@@ -13,7 +13,7 @@ public final class PostgresStore: RoomStore {
   private let settings: PostgresConfiguration
   private let writer: PostgresWriter
   private var sessions: PostgresSessions { writer.sessions }
-  private let roster: PostgresRoster
+  private let roster = PostgresRoster()
   private let nodeReader = PostgresNodes()
   private let clock: PostgresClock?
   private let tasks: [Task<Void, Never>]
@@ -21,7 +21,6 @@ public final class PostgresStore: RoomStore {
   private init(_ settings: PostgresConfiguration, _ writer: PostgresWriter) {
     self.settings = settings
     self.writer = writer
-    roster = PostgresRoster(featureLevel: writer.history.featureLevel)
     let clock = settings.clock.map { PostgresClock($0, logger: settings.logger) }
     self.clock = clock
     guard let markInterval = settings.markInterval else {
@@ -91,6 +90,11 @@ public final class PostgresStore: RoomStore {
   /// The tables whose sequences would give out ids that are taken. Opening the store for writing repairs them.
   public func tablesWithLaggingSequences() async throws(StoreError) -> [String] {
     try await sessions.call(.load) { try PostgresSequences.behind(on: $0) }
+  }
+
+  /// Whether a node or gateway of another release has used the store within this time.
+  package func isUsedByOtherRelease(within age: Duration) async throws(StoreError) -> Bool {
+    try await sessions.call(.load) { try PostgresMark.isAnyOfOtherRelease(within: age, on: $0) }
   }
 
   // MARK: Ownership

@@ -86,10 +86,7 @@ final class SQLiteWriter: Sendable {
     do {
       let identity = try SQLiteFile.migrate(connection.pointer, settings)
       if settings.mode == .exclusive { SQLiteFile.mark(settings, isNew: isNew) }
-      let level = try SQLiteFile.number(FeatureLevel.query, on: connection.pointer)
-      let writer = SQLiteWriter(settings, lock: lock)
-      writer.counters.withLock { $0.featureLevel = Int(level) }
-      return (try Loop(writer, identity, connection), identity)
+      return (try Loop(SQLiteWriter(settings, lock: lock), identity, connection), identity)
     } catch {
       throw StoreError(error)
     }

@@ -51,6 +51,8 @@ package struct UpgradeWatch: Sendable {
     unchangedChecks = found == older ? unchangedChecks + 1 : 0
     older = found
     guard isAlone || unchangedChecks >= Self.quietChecks else { return false }
+    // An older backup may have been restored since this process has migrated the store.
+    guard try await directory.store.recordsVersion() >= DirectorySchema.migrations.count else { return false }
     let now = directory.now()
     let isRaised = try await directory.store.writeRecords { records in
       guard try records.raiseFeatureLevel() else { return false }
