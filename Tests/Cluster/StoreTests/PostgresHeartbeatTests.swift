@@ -154,6 +154,30 @@ struct PostgresHeartbeatTests {
     await store.close()
   }
 
+  @Test func aLoadDoesNotWaitForAllUrgentCalls() async throws {
+    let store = try await open()
+    try raw.query("SELECT pg_advisory_lock(7)")
+    let urgent = (0..<20).map { _ in
+      Task {
+        try await store.records(.urgentRead) { connection, _ in
+          _ = try connection.run("SELECT pg_advisory_xact_lock_shared(7)")
+        }
+      }
+    }
+    try await eventually("all urgent calls") {
+      try store.statistics.readDepth == urgent.count
+        && raw.query("SELECT count(*) FROM pg_locks WHERE objid = 7 AND NOT granted") == ["1"]
+    }
+    let load = Task {
+      try await store.records(.load) { _, _ in store.statistics.readDepth }
+    }
+    try await eventually("the load") { store.statistics.readDepth == urgent.count + 1 }
+    try raw.query("SELECT pg_advisory_unlock(7)")
+    #expect(try await load.value == urgent.count)
+    for call in urgent { try await call.value }
+    await store.close()
+  }
+
   @Test func concurrentHeartbeatsLeaveOneRow() async throws {
     let store = try await open(sessions: 4)
     try await withThrowingTaskGroup(of: Void.self) { [a] group in

@@ -192,7 +192,9 @@ final class PostgresSessions: Sendable {
     while true {
       let isConnected = worker.connection != nil
       let (job, sleeper, isEnd) = state.withLock { state -> (Job?, DispatchSemaphore?, Bool) in
-        if let job = state.urgent.popFirst() ?? state.waiting.take(now: .now) {
+        // With a slow store, urgent calls never run out. If they always went first, no room would be loaded.
+        let afterUrgent = last == nil ? state.waiting.take(now: .now) : nil
+        if let job = afterUrgent ?? state.urgent.popFirst() ?? state.waiting.take(now: .now) {
           return (job, state.takeSleeper(), false)
         }
         if !state.isClosing { state.sleepers.insert(worker, at: isConnected ? state.sleepers.count : 0) }
