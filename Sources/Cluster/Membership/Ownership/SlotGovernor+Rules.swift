@@ -197,7 +197,9 @@ extension SlotGovernor {
     guard node != me, let entry = view[node], entry.status == .alive, entry.record.member.weight > 0 else {
       return false
     }
-    guard isDraining || now - entry.since >= deadlines.rebalanceDelay else { return false }
+    // A member that accepts no connections stays alive until some probes after its time to connect.
+    let provenAt = max(entry.since + deadlines.rebalanceDelay, entry.connectingUntil + deadlines.probeInterval * 5)
+    guard isDraining || now >= provenAt else { return false }
     guard let heartbeat = reading[node] else { return false }
     return age(of: heartbeat, reading: reading, now: now) <= maxFreshAge
   }

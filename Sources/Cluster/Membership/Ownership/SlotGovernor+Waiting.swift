@@ -20,7 +20,7 @@ public enum GovernorWait: String, Sendable, CaseIterable {
     case .unknownOwner: "their owner is not a member, and its heartbeat has not been seen to stop"
     case .handOff: "rooms have not finished their commits, or the store has not responded to a release"
     case .nextOwner: "their next owner is suspect, has only just joined, writes no heartbeats, or has not claimed them"
-    case .settling: "nodes keep joining or leaving, so the placement keeps changing"
+    case .settling: "the placement has just changed; a slow store, or nodes that keep restarting, prolong this"
     }
   }
 }

@@ -7,6 +7,8 @@ public struct SuspicionTimer: Hashable, Sendable {
   public var startedAt: MonotonicTime
   /// Set by a refused connection, and not scaled.
   public var refusedUntil: MonotonicTime?
+  /// A helper has responded that it does not reach the suspect either.
+  var isNacked = false
 
   public init(startedAt: MonotonicTime) { self.startedAt = startedAt }
 

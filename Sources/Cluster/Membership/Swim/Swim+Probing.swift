@@ -101,6 +101,7 @@ extension Swim {
       guard let position = probes.firstIndex(where: { $0.sequence == sequence }) else { return }
       probes[position].isUnwitnessed = false
       probes[position].silentHelpers.removeAll { $0 == sender.node }
+      if let index = index(of: probes[position].target) { peers[index].suspicion?.isNacked = true }
     case .pushPull:
       hasJoined = true
       guard budget.spend(.stateResponse) else { return }
@@ -158,7 +159,8 @@ extension Swim {
     }
     lastSequence += 1
     roundTrips.sent(lastSequence, now: now)
-    let nackAt = now + deadlines.pingTimeout * slowdown()
+    let isRefused = index(of: target).map { peers[$0].isGone || peers[$0].suspicion?.refusedUntil != nil } ?? false
+    let nackAt = isRefused ? now : now + deadlines.pingTimeout * slowdown()
     relays.append(
       Relay(
         sequence: lastSequence, target: target, requester: requester.node, requesterAddress: requester.address,

@@ -29,11 +29,15 @@ extension Swim {
     }
   }
 
-  /// A live member's record in a full state, if the sender lists it as dead. After a partition a member may take all
-  /// others for dead, so this counts as a suspicion, which the member can refute. Source: the merging of remote state
-  /// in hashicorp/memberlist.
-  func doubted(_ record: MemberRecord, by sender: NodeID) -> MemberRecord {
+  /// Turns a live member's death into a suspicion, which it can refute, unless others than the sender have accused it.
+  ///
+  /// A member that reaches few others takes the rest for dead, and its suspicions may never have arrived. In a full state
+  /// each death is doubted, as in hashicorp/memberlist, because it may be from a partition that has ended.
+  func doubted(_ record: MemberRecord, in message: GossipMessage) -> MemberRecord {
     guard record.status == .dead, let index = index(of: record.node), peers[index].isLive else { return record }
+    let (known, sender) = (peers[index].record, message.sender.node)
+    let isConfirmed = known.incarnation == record.incarnation && known.accusers.contains { $0 != sender }
+    if isConfirmed, !message.body.isState { return record }
     return MemberRecord(
       member: record.member, status: .suspect, incarnation: record.incarnation, accusers: [sender])
   }
@@ -147,7 +151,11 @@ extension Swim {
   }
 
   func deadline(of peer: Peer, among members: Int) -> MonotonicTime {
-    guard let suspicion = peer.suspicion else { return .distantFuture }
+    guard var suspicion = peer.suspicion else { return .distantFuture }
+    // If the helpers are silent, a firewall may be refusing all connections of this member.
+    if suspicion.refusedUntil != nil, !suspicion.isNacked, peers.contains(where: { $0.record.status == .alive }) {
+      suspicion.refusedUntil = nil
+    }
     return suspicion.deadline(
       accusers: max(1, peer.record.accusers.count), members: members, localHealth: localHealth, slowdown: slowdown(),
       deadlines)

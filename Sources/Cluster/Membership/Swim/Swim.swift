@@ -177,7 +177,7 @@ public struct Swim: Sendable {
     advance(to: now)
     apply(message.sender, now: now, &directives)
     for record in message.members where record.node != message.sender.node {
-      apply(message.body.isState ? doubted(record, by: message.sender.node) : record, now: now, &directives)
+      apply(doubted(record, in: message), now: now, &directives)
     }
     let news = message.ownership.filter { ownership.merge($0, now: now) }.map(\.slot)
     if !news.isEmpty {
@@ -292,7 +292,7 @@ public struct Swim: Sendable {
   /// All members, this one included.
   public var view: ClusterView {
     var members = peers.map {
-      ClusterView.Entry(record: $0.record, since: $0.since, isGone: $0.isGone)
+      ClusterView.Entry(record: $0.record, since: $0.since, isGone: $0.isGone, connectingUntil: $0.connectingUntil)
     }
     let position = members.partitioningIndex { $0.record.node >= me }
     members.insert(ClusterView.Entry(record: own, since: .zero, isGone: false), at: position)
@@ -358,11 +358,15 @@ public struct ClusterView: Sendable, Equatable {
     public let since: MonotonicTime
     /// Not just unreachable: it left, was restarted, or its machine refuses connections.
     public let isGone: Bool
+    /// Until then it may miss probes, because it has not responded to one yet.
+    let connectingUntil: MonotonicTime
 
-    public init(record: MemberRecord, since: MonotonicTime, isGone: Bool) {
+    public init(record: MemberRecord, since: MonotonicTime, isGone: Bool, connectingUntil: MonotonicTime = .distantPast)
+    {
       self.record = record
       self.since = since
       self.isGone = isGone
+      self.connectingUntil = connectingUntil
     }
 
     public var status: MemberStatus { record.status }

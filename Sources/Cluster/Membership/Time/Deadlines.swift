@@ -76,7 +76,7 @@ public struct Deadlines: Sendable, Equatable {
   /// Fewer: confirmations wait for regular probes. More: a slow member gets more pings, and becomes slower.
   public var confirmers = 6
 
-  /// How long after a refused connection a member is dead, unless somebody hears from it. Default 100 ms. It is the kernel
+  /// How long after a refused connection a member is dead, if a helper does not reach it either. Default 100 ms. It is the kernel
   /// that refuses, so the member is not just slow. Round trips only extend it if the member has refuted a refusal before.
   ///
   /// Less: no time for an indirect ping to show that only this node is refused. More: each kill stalls rooms for

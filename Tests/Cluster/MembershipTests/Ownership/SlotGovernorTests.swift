@@ -500,6 +500,18 @@ struct SlotGovernorTests {
     #expect(claims(in: seat.read()).contains(SlotClaim(slot: Slot(0), expected: Epoch(5))))
   }
 
+  @Test("no slot goes to a member while it may miss probes")
+  func connectingMember() {
+    var seat = Seat.withAll()
+    let joined = ClusterView.Entry(
+      record: Scene.record("b"), since: seat.now, isGone: false,
+      connectingUntil: seat.now + Scene.deadlines.connectGrace)
+    seat.view = ClusterView(me: seat.view.me, members: seat.view.members + [joined])
+    seat.heartbeats.append(("b/1", 100))
+    #expect(seat.pass(3900).isEmpty)
+    #expect(!seat.pass(100).isEmpty)
+  }
+
   @Test("a free slot that its node does not claim is adopted")
   func orphan() throws {
     var seat = Seat.besideB()

@@ -152,9 +152,10 @@ struct SwimTests {
   }
 
   @Test("a member that refuses connections is dead within 100 ms")
-  func refused() {
+  func refused() throws {
     var a = Driven(knowing: [b, c])
     a.refuse("b")
+    a.hear(.nack(sequence: try #require(a.pings(to: "b").last)), from: c)
     answerAll(&a, except: "b", millis: 90)
     #expect(a.status("b") == .suspect)
     answerAll(&a, except: "b", millis: 10)
@@ -184,15 +185,33 @@ struct SwimTests {
     #expect(a.status("b") == .suspect)
   }
 
-  @Test("a refusal kills no member for which no helper was asked", arguments: [true, false])
-  func refusedByMany(isConnected: Bool) {
+  @Test("a refusal kills only the members that a helper does not reach either", arguments: [true, false])
+  func refusedByMany(isConnected: Bool) throws {
     let names = (0..<9).map { "n\($0)" }
     var a = Driven(knowing: names.map { Scene.record($0) } + [b], isConnected: isConnected)
     for name in names { a.refuse(name) }
     a.pass(100)
-    let probed = a.sent.compactMap { if case .pingRequest(_, let target, _) = $0.body { target } else { nil } }
-    let dead = names.filter { a.status($0) == .dead }
-    #expect(!dead.isEmpty && dead.allSatisfy { probed.contains(NodeID("\($0)/1")) })
+    #expect(names.allSatisfy { a.status($0) == .suspect })
+    #expect(a.sent.contains { if case .pingRequest = $0.body { true } else { false } })
+    a.hear(.nack(sequence: try #require(a.pings(to: "n1").first)), from: b)
+    a.pass(0)
+    #expect(names.filter { a.status($0) == .dead } == ["n1"])
+  }
+
+  @Test("a death that only its sender has suspected is a suspicion", arguments: [[], ["c"], ["d"]])
+  func hearsay(accusers: [String]) {
+    var a = Driven(knowing: [b, c])
+    if !accusers.isEmpty { a.hear(.gossip, from: c, saying: [Scene.record("b", .suspect, accusers: accusers)]) }
+    for _ in 0..<3 { a.hear(.gossip, from: c, saying: [Scene.record("b", .dead)]) }
+    #expect(a.status("b") == (accusers == ["d"] ? .dead : .suspect))
+  }
+
+  @Test("without a helper, refusals count by themselves")
+  func refusedByAll() {
+    var a = Driven(knowing: [b, c])
+    for name in ["b", "c"] { a.refuse(name) }
+    a.pass(100)
+    #expect(a.status("b") == .dead && a.status("c") == .dead)
   }
 
   @Test("a new run of a name ends the old one at once, and old gossip does not bring it back")
