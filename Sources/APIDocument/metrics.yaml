@@ -110,7 +110,7 @@ Store:
 Cluster:
   not_ready{cause}: >-
     1 for the cause why the process is not ready, checked every 5 s: `starting`, `store`, `commits`, `old_primary`,
-    `store_copy`, `no_owner`, `unreachable`
+    `store_copy`, `no_owner`, `unreachable`, `minority`
   slots: >-
     slots that this node owns; all nodes together have 1024
   slots_unreachable: >-

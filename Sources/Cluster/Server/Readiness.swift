@@ -7,7 +7,7 @@ import Store
 
 /// Why a process is not ready. The raw value is a label of `stonepot_not_ready`.
 enum Hindrance: String, CaseIterable {
-  case starting, store, commits, unreachable
+  case starting, store, commits, unreachable, minority
   case oldPrimary = "old_primary"
   case storeCopy = "store_copy"
   case noOwner = "no_owner"
@@ -74,6 +74,7 @@ final class Readiness: Service {
     case .oldPrimary:
       "\(store): only an old primary is left; see \(StoreIdentity.newHistoryCommand(for: self.store?.identity.cluster ?? ""))"
     case .unreachable: "other nodes have not reached this one at its peer address"
+    case .minority: "this node does not reach a majority of the nodes, and serves no rooms"
     case .storeCopy: "the store is a copy of the one that the cluster uses"
     case .noOwner: "no slot has an owner"
     }

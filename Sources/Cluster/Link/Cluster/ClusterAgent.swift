@@ -157,6 +157,8 @@ package final class ClusterAgent: Sendable {
   /// Whether the owner of any slot is known and connected.
   package var reachesOwners: Bool { table.unreachableSlots < Slot.count }
 
+  package var hasSteppedDown: Bool { state.withLock { $0.governor?.hasSteppedDown ?? false } }
+
   package var me: NodeID { state.withLock { $0.swim.me } }
 
   /// All members and what they own.

@@ -81,7 +81,8 @@ struct ClusterMember: Sendable {
   var hindrance: Hindrance? {
     if agent.isOnCopy { return .storeCopy }
     if network.identity.kind == .gateway { return agent.reachesOwners ? nil : .noOwner }
-    return agent.wasReached ? nil : .unreachable
+    guard agent.wasReached else { return .unreachable }
+    return agent.hasSteppedDown ? .minority : nil
   }
 
   /// Until the task is cancelled.
