@@ -69,19 +69,25 @@ extension SlotGovernor {
   ///
   /// A dead process counts until its heartbeat is old, because it cannot be distinguished from one that is cut off. If
   /// it can be (it left, was restarted, or its machine refuses connections) it does not count, unless it still writes.
+  /// If several refuse at once, they count until a heartbeat is missing, because they may be a majority behind a firewall.
   private func freshNodes(_ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> [NodeID] {
     var newest: [String: StoreReading.Heartbeat] = [:]
     for heartbeat in reading.heartbeats where heartbeat.age < newest[heartbeat.name]?.age ?? .seconds(Int64.max) {
       newest[heartbeat.name] = heartbeat
     }
-    let others = reading.heartbeats.filter { heartbeat in
-      guard heartbeat.name != name, newest[heartbeat.name] == heartbeat else { return false }
-      guard age(of: heartbeat, reading: reading, now: now) <= maxFreshAge else { return false }
-      guard let entry = view[heartbeat.node], entry.isGone, !entry.status.isLive else { return true }
-      let writtenAt = reading.startedAt - heartbeat.age
-      return entry.status == .dead && writtenAt > entry.since + deadlines.readingBound + storeLatency
+    var (counted, refusing) = ([me], [(node: NodeID, stillWrites: Bool)]())
+    for heartbeat in reading.heartbeats where heartbeat.name != name && newest[heartbeat.name] == heartbeat {
+      guard age(of: heartbeat, reading: reading, now: now) <= maxFreshAge else { continue }
+      guard let entry = view[heartbeat.node], entry.isGone, !entry.status.isLive else {
+        counted.append(heartbeat.node)
+        continue
+      }
+      let lastWriteAt = entry.since + deadlines.readingBound + storeLatency
+      let stillWrites = reading.startedAt - heartbeat.age > lastWriteAt
+      let isOverdue = reading.startedAt > lastWriteAt + deadlines.heartbeatInterval + storeLatency
+      if entry.status == .dead, stillWrites || !isOverdue { refusing.append((heartbeat.node, stillWrites)) }
     }
-    return (others.map(\.node) + [me]).sorted()
+    return (counted + refusing.filter { refusing.count > 1 || $0.stillWrites }.map(\.node)).sorted()
   }
 
   func age(of heartbeat: StoreReading.Heartbeat, reading: StoreReading, now: MonotonicTime) -> Duration {

@@ -500,6 +500,21 @@ struct SlotGovernorTests {
     #expect(claims(in: seat.read()).contains(SlotClaim(slot: Slot(0), expected: Epoch(5))))
   }
 
+  @Test(
+    "if several nodes refuse connections at once, a heartbeat must be missing before anything is claimed",
+    arguments: [true, false])
+  func refusedByMajority(areDead: Bool) {
+    var seat = Seat()
+    seat.own(0..<Slot.count, "b/1")
+    let others = ["b", "c"].map { Scene.record($0, .dead) }
+    seat.view = Scene.view([Scene.record("a")] + others, since: 100_000, gone: ["b", "c"])
+    for millis in stride(from: 100, through: 1300, by: 100) {
+      let age = areDead ? millis : millis % 700
+      seat.heartbeats = [("a/1", 100), ("b/1", age), ("c/1", age)]
+      #expect(seat.pass(100).isEmpty != (areDead && millis == 1300), "\(millis) ms")
+    }
+  }
+
   @Test("no slot goes to a member while it may miss probes")
   func connectingMember() {
     var seat = Seat.withAll()
