@@ -304,7 +304,7 @@ let clusterTests: [Target] = [
   .testTarget(
     name: "LinkTests",
     dependencies: [
-      "Link", "Membership", "Rooms", "RoomCore", "TestSupport", logging, crypto,
+      "Link", "Membership", "Rooms", "RoomCore", "Store", "TestSupport", logging, crypto,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),
       .product(name: "NIOSSL", package: "swift-nio-ssl"),
