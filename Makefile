@@ -129,6 +129,8 @@ bench-allocations: setup-bench build ## allocations for an operation
 	benchmarks/allocations
 bench-scale: setup-scale setup-plot build ## how cost grows
 	benchmarks/scale $(CURVES)
+bench-membership: setup-scale server ## failovers and the cost at rest; NODES="3 12 24"
+	benchmarks/membership $(or $(NODES),3 12 24)
 bench-orders: setup-scale setup-tools build ## whole orders on a cluster
 	$(PYTHON) benchmarks/orders $(PARTS)
 bench-aged: setup-scale server ## each route in a store with two years of orders
