@@ -69,7 +69,8 @@ extension SlotGovernor {
   ///
   /// A dead process counts until its heartbeat is old, because it cannot be distinguished from one that is cut off. If
   /// it can be (it left, was restarted, or its machine refuses connections) it does not count, unless it still writes.
-  /// If several refuse at once, they count until a heartbeat is missing, because they may be a majority behind a firewall.
+  /// If several refuse and no other member is alive, they count until a heartbeat is missing: this node may be behind a
+  /// firewall.
   private func freshNodes(_ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> [NodeID] {
     var newest: [String: StoreReading.Heartbeat] = [:]
     for heartbeat in reading.heartbeats where heartbeat.age < newest[heartbeat.name]?.age ?? .seconds(Int64.max) {
@@ -87,7 +88,8 @@ extension SlotGovernor {
       let isOverdue = reading.startedAt > lastWriteAt + deadlines.heartbeatInterval + storeLatency
       if entry.status == .dead, stillWrites || !isOverdue { refusing.append((heartbeat.node, stillWrites)) }
     }
-    return (counted + refusing.filter { refusing.count > 1 || $0.stillWrites }.map(\.node)).sorted()
+    let mayBeCutOff = refusing.count > 1 && !view.members.contains { $0.status == .alive && $0.record.node != me }
+    return (counted + refusing.filter { mayBeCutOff || $0.stillWrites }.map(\.node)).sorted()
   }
 
   func age(of heartbeat: StoreReading.Heartbeat, reading: StoreReading, now: MonotonicTime) -> Duration {

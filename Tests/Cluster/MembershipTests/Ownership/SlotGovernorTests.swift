@@ -501,7 +501,7 @@ struct SlotGovernorTests {
   }
 
   @Test(
-    "if several nodes refuse connections at once, a heartbeat must be missing before anything is claimed",
+    "if all other members refuse connections, a heartbeat must be missing before anything is claimed",
     arguments: [true, false])
   func refusedByMajority(areDead: Bool) {
     var seat = Seat()
