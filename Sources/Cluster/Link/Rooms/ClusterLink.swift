@@ -12,15 +12,15 @@ import Synchronization
 ///
 /// So the link only knows where each room is. What a client has seen and what has no answer, its session knows.
 ///
-/// Positions are valid within one history of the store. If the next owner's store has another one, the sessions are
-/// closed and their clients reconnect for the full state.
+/// Positions are valid within one history of the store. If sessions have got positions of one, and the next owner's store
+/// has another, they are closed and their clients reconnect for the full state.
 package final class ClusterLink: RoomLink {
   fileprivate final class Route: Sendable {
     struct State {
       /// The room's sessions, and whether each has opened at the present owner.
       var sessions: [SessionNumber: Bool] = [:]
       var owner: OwnerConnection?
-      /// The history of the last owner's store.
+      /// The history of the last owner that has sent a session the room's state.
       var history: String?
       /// Lookups since a session was last connected.
       var attempts = 0
@@ -30,7 +30,6 @@ package final class ClusterLink: RoomLink {
       /// - Returns: the sessions that were open there.
       mutating func loseOwner() -> [SessionNumber] {
         let open = sessions.filter(\.value).map(\.key)
-        history = owner?.history ?? history
         owner = nil
         for session in open { sessions[session] = false }
         return open
@@ -137,11 +136,15 @@ package final class ClusterLink: RoomLink {
     }
     if !items.isEmpty {
       route.heardOwner.withLock { number in
-        if number == owner.number {
-          route.subscriber.deliver(RoomOutput(epoch: output.epoch, items: Array(items), owner: number))
+        guard number == owner.number else { return }
+        if items.contains(where: { $0.opensSession }) {
+          route.state.withLock { state in
+            state.history = owner.history ?? state.history
+            if ending == nil { state.attempts = 0 }
+          }
         }
+        route.subscriber.deliver(RoomOutput(epoch: output.epoch, items: Array(items), owner: number))
       }
-      if ending == nil, items.contains(where: { $0.opensSession }) { route.state.withLock { $0.attempts = 0 } }
     }
     guard let ending, route.state.withLock({ $0.owner === owner }) else { return }
     switch ending {
@@ -223,8 +226,7 @@ package final class ClusterLink: RoomLink {
         guard state.isLooking else { return nil }
         state.isLooking = false
         if let known = state.history, let next = owner.history, known != next {
-          // For sessions that open from now on.
-          state.history = next
+          state.history = nil
           state.attempts = 0
           return .ended(.moved)
         }

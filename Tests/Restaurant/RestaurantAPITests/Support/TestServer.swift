@@ -39,6 +39,8 @@ struct TestSettings {
   var voice: VoiceClient?
   /// Nodes that share the store and one gateway. The first owns all slots at the start.
   var nodes = 1
+  /// Of all nodes but the first.
+  var otherHistory = TestServer.history
 
   init() {
     gateway.port = 0
@@ -97,9 +99,10 @@ final class TestServer: Sendable {
     let tenant = settings.tenant
     let projector = Projector(directory: directory, logger: logger)
     let menuCache = MenuCache(directory: directory, base: tenant, logger: logger)
-    registries = (0..<settings.nodes).map { _ in
+    registries = (0..<settings.nodes).map { node in
       RoomRegistry(
-        store: store, encoder: OrderEncoder(history: Self.history), settings: settings.rooms, time: settings.time,
+        store: store, encoder: OrderEncoder(history: node == 0 ? Self.history : settings.otherHistory),
+        settings: settings.rooms, time: settings.time,
         lanes: Self.loops.makeIterator().map { EventLoopLane($0) }, ownership: SlotOwnership(), logger: logger,
         reported: { projector.reported($0, of: $1, isBeginning: $2) }, contexts: menuCache.contexts)
     }

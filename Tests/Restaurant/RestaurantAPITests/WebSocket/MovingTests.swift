@@ -274,6 +274,23 @@ struct MovingTests {
     }
   }
 
+  @Test("an owner with another history only closes the clients of rooms that the last one has served")
+  func otherHistory() async throws {
+    try await withServer {
+      ($0.nodes, $0.otherHistory) = (2, "promoted")
+    } _: { server async throws in
+      let asha = try await RoomClient.joined(server.port, as: "asha")
+      let other = try #require(RoomID("other"))
+      _ = await server.registry.handOff([Slot(of: other)])
+      let ravi = try await RoomClient.open(server.port, RoomClient.path + "other?v=2")
+      try await eventually("the first owner's refusal") { server.owners.wrongOwnerCount > 0 }
+      try await Self.move(.usurped, from: 0, to: 1, in: server.owners)
+      #expect(try await asha.closure()?.code == 1012)
+      ravi.join(as: "ravi", opId: "one")
+      #expect(try await ravi.next("ack")["opId"] == "one")
+    }
+  }
+
   @Test("if a room has no owner for too long, its clients are closed and told to retry later")
   func givenUp() async throws {
     try await withServer {
