@@ -148,12 +148,9 @@ final class PeerTunnels: Sendable {
     case (.accept, .opening(let target, _)?): accepted(by: target, on: hop)
     case (.accept, .relay(let next)?), (.data, .relay(let next)?): send(message, on: next)
     case (.data, .accepted(let line)?):
-      let isOpen = state.withLock { state in
-        // A direct connection may have ended it meanwhile.
-        state[hop] = state[hop].map { _ in .endpoint(line) }
-        return state[hop] != nil
-      }
-      if isOpen { server?.cutOthers(than: line) }
+      // A direct connection may have ended it meanwhile.
+      state.withLock { $0[hop] = $0[hop].map { _ in .endpoint(line) } }
+      server?.cutOlder(than: line)
       return received(message, on: hop)
     case (.data(let bytes), .endpoint(let line)?): return line.read(bytes).map { ($0, line) }
     default: close(hop, .violation("a tunnel's message is out of order"))

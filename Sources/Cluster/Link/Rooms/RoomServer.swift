@@ -29,9 +29,11 @@ package final class RoomServer: Sendable {
     }
 
     let connection: any PeerLine
+    /// Higher than that of all connections that were open when it came.
+    let order: Int
     let state = Mutex(State())
 
-    init(_ connection: any PeerLine) { self.connection = connection }
+    init(_ connection: any PeerLine, order: Int) { (self.connection, self.order) = (connection, order) }
   }
 
   /// The number of sessions from other processes.
@@ -46,15 +48,21 @@ package final class RoomServer: Sendable {
   // MARK: - From connections
 
   package func connected(_ connection: any PeerLine) {
-    visitors.withLock { $0[ObjectIdentifier(connection)] = Visitor(connection) }
+    visitors.withLock { visitors in
+      let last = visitors.values.map(\.order).max() ?? 0
+      visitors[ObjectIdentifier(connection)] = Visitor(connection, order: last + 1)
+    }
     // The origin of a tunnel may have connected directly meanwhile, and then does not use it.
-    if !(connection is TunnelLine) { cutOthers(than: connection) }
+    if !(connection is TunnelLine) { cutOlder(than: connection) }
   }
 
   /// A late copy of an operation could be applied after its retry was refused. The network replaces direct connections.
-  func cutOthers(than connection: any PeerLine) {
-    let lines = visitors.withLock { $0.values.map(\.connection) }
-    for line in lines where line !== connection && line.peer.node == connection.peer.node {
+  func cutOlder(than connection: any PeerLine) {
+    let lines = visitors.withLock { visitors in
+      let order = visitors[ObjectIdentifier(connection)]?.order ?? 0
+      return visitors.values.filter { $0.order < order }.map(\.connection)
+    }
+    for line in lines where line.peer.node == connection.peer.node {
       if line is TunnelLine || connection is TunnelLine { line.cut(.replaced) }
     }
   }
