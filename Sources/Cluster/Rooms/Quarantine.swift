@@ -89,7 +89,7 @@ final class Quarantine: Sendable {
     var crashes: [RoomCrash] = []
     var failure: StoreError?
     do {
-      crashes = try await store?.crashes() ?? []
+      crashes = try await StoreWorkload.$current.withValue(.roomLoads) { try await store?.crashes() ?? [] }
     } catch let error as StoreError where !error.concernsContent {
       failure = error
     } catch {

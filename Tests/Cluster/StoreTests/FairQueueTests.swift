@@ -8,8 +8,9 @@ import Testing
 struct FairQueueTests {
   private let now = ContinuousClock.now
 
-  /// `-` is shared work, a small letter a tenant's request, and a capital its report.
+  /// `-` is shared work, `+` a room's load, a small letter a tenant's request, and a capital its report.
   private func workload(_ letter: Character) -> StoreWorkload {
+    if letter == "+" { return .roomLoads }
     let tenant = TenantID(letter.lowercased())
     return letter == "-" ? .shared : letter.isUppercase ? .reports(tenant) : .requests(tenant)
   }
@@ -20,7 +21,10 @@ struct FairQueueTests {
     return queue
   }
 
-  @Test(arguments: [("aaabc", "abcaa"), ("abc---", "-a-b-c"), ("AABab", "abABA"), ("Baaaaaaaaaa", "aaaaaaaaBaa")])
+  @Test(arguments: [
+    ("aaabc", "abcaa"), ("abc---", "-a-b-c"), ("AABab", "abABA"), ("Baaaaaaaaaa", "aaaaaaaaBaa"), ("--aa++", "+a+a--"),
+    ("--++++++++++", "++++++++-++-"),
+  ])
   func tenantsTakeTurnsAndReportsComeLast(arrivals: String, expected: String) {
     var (queue, order) = (queue(arrivals, connections: 1), "")
     while let call = queue.take(now: now) {
@@ -53,7 +57,7 @@ struct FairQueueTests {
 
   @Test(arguments: 1...6) func everyCallRunsOnce(connections: Int) {
     var random = SplitMix64(seed: UInt64(connections))
-    let calls = String((0..<200).map { _ in random.pick(Array("-abcAB")) })
+    let calls = String((0..<200).map { _ in random.pick(Array("-+abcAB")) })
     var (queue, running, done) = (queue(calls, connections: connections), [Character](), "")
     while queue.hasRunnable || !running.isEmpty {
       while let call = queue.take(now: now) { running.append(call) }

@@ -142,7 +142,7 @@ public final class PostgresStore: RoomStore {
   }
 
   public func load(_ room: RoomID) async throws(StoreError) -> StoredRoom? {
-    try await sessions.call(.load) { try PostgresReads.load(room, from: $0) }
+    try await sessions.call(.load, for: .roomLoads) { try PostgresReads.load(room, from: $0) }
   }
 
   public func journal(

@@ -5,13 +5,15 @@ internal import DequeModule
 /// Tenants are served round-robin, and every second call is shared work. A running call cannot be interrupted, so order
 /// alone would not protect against slow ones. Therefore the last free connection is only for shared work and for a tenant
 /// with no running request. Reports use at most a third of the connections, and let other calls go first.
+///
+/// Of the shared work, room loads go first, because workers that poll a slow store always have calls waiting.
 struct FairQueue<Job: Sendable>: Sendable {
   /// A tenant's new calls are refused while its oldest one has waited this long.
   static var maxWait: Duration { .seconds(5) }
   /// Far below the limit for all calls, so that one tenant cannot use that up.
   static var maxWaitingPerTenant: Int { 8192 }
 
-  /// How many calls overtake a waiting report at most.
+  /// How many calls overtake a waiting report at most, and how many room loads overtake other shared work.
   private static var maxOvertakes: Int { 8 }
 
   /// Lower it while a connection cannot be opened. One call may always run.
@@ -23,19 +25,20 @@ struct FairQueue<Job: Sendable>: Sendable {
   private var running: [StoreWorkload] = []
   private var isSharedNext = true
   private var overtakes = 0
+  private var consecutiveLoads = 0
 
   init(connections: Int) { self.connections = connections }
 
   /// Why a new call must not be appended; nil if it may.
   func refusal(of workload: StoreWorkload, now: ContinuousClock.Instant) -> StoreError? {
-    guard workload != .shared, let calls = waiting[workload], let oldest = calls.first,
+    guard !workload.isShared, let calls = waiting[workload], let oldest = calls.first,
       now - oldest.since >= Self.maxWait || calls.count >= Self.maxWaitingPerTenant
     else { return nil }
     return .unavailable("too many \(workload.isReport ? "reports" : "requests") of this tenant are waiting")
   }
 
   mutating func append(_ job: Job, of workload: StoreWorkload, now: ContinuousClock.Instant) {
-    if waiting[workload] == nil, workload != .shared { turns.append(workload) }
+    if waiting[workload] == nil, !workload.isShared { turns.append(workload) }
     waiting[workload, default: []].append((job, now))
   }
 
@@ -49,8 +52,10 @@ struct FairQueue<Job: Sendable>: Sendable {
     waits.count += 1
     waits.total += now - call.since
     overtakes = workload.isReport || nextReport == nil ? 0 : overtakes + 1
-    isSharedNext = workload != .shared
-    if workload != .shared, let index = turns.firstIndex(of: workload) {
+    isSharedNext = !workload.isShared
+    if workload.isShared {
+      consecutiveLoads = workload == .roomLoads ? consecutiveLoads + 1 : 0
+    } else if let index = turns.firstIndex(of: workload) {
       turns.remove(at: index)
       if waiting[workload]?.isEmpty == true { waiting[workload] = nil } else { turns.append(workload) }
     }
@@ -70,11 +75,16 @@ struct FairQueue<Job: Sendable>: Sendable {
     let free = max(1, connections) - running.count
     guard free > 0 else { return nil }
     if overtakes >= Self.maxOvertakes, let report = nextReport { return report }
-    let hasShared = waiting[.shared]?.isEmpty == false
-    if hasShared, isSharedNext { return .shared }
+    let shared = nextShared
+    if let shared, isSharedNext { return shared }
     if let tenant = turns.first(where: { !$0.isReport && (free > 1 || !running.contains($0)) }) { return tenant }
-    if hasShared { return .shared }
-    return free > 1 || running.isEmpty ? nextReport : nil
+    return shared ?? (free > 1 || running.isEmpty ? nextReport : nil)
+  }
+
+  private var nextShared: StoreWorkload? {
+    let (hasLoads, hasOthers) = (waiting[.roomLoads]?.isEmpty == false, waiting[.shared]?.isEmpty == false)
+    if hasOthers, !hasLoads || consecutiveLoads >= Self.maxOvertakes { return .shared }
+    return hasLoads ? .roomLoads : nil
   }
 
   private var nextReport: StoreWorkload? {

@@ -4,8 +4,10 @@ public import RoomCore
 ///
 ///     try await StoreWorkload.$current.withValue(.reports(tenant)) { try await store.readRecords(…) }
 public enum StoreWorkload: Hashable, Sendable {
-  /// Rooms, tenants' turns and background work. They limit their own concurrency.
+  /// Tenants' turns and background work. They limit their own concurrency.
   case shared
+  /// The shared work that a room waits for before it can serve its guests.
+  case roomLoads
   /// Requests of a tenant's staff, servers and guests.
   case requests(TenantID)
   /// Reads whose cost grows with the tenant's history.
@@ -13,5 +15,6 @@ public enum StoreWorkload: Hashable, Sendable {
 
   @TaskLocal public static var current = StoreWorkload.shared
 
+  var isShared: Bool { self == .shared || self == .roomLoads }
   var isReport: Bool { if case .reports = self { true } else { false } }
 }
