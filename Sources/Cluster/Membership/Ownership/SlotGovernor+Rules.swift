@@ -151,6 +151,11 @@ extension SlotGovernor {
 
   var pauseBetweenHandOffs: Duration { deadlines.handOffInterval * giverCount }
 
+  /// A hand-off takes a release and a claim. With a slow store, more of them share each of those requests.
+  private var maxHandOffs: Int {
+    deadlines.handOffsAtOnce * min(max(1, Int(storeLatency / deadlines.handOffLatency)), deadlines.maxHandOffFactor)
+  }
+
   /// How long other nodes may take to load this many rooms.
   func timeToMove(_ rooms: Int) -> Duration {
     .seconds(Double(rooms * giverCount) / (isDraining ? roomsDrainedPerSecond : deadlines.roomsHandedOffPerSecond))
@@ -175,7 +180,7 @@ extension SlotGovernor {
       giverCount = max(1, min((misplaced + unwanted.count / 2) / unwanted.count, placement.candidates.count - 1))
     }
     var directives: [SlotDirective] = []
-    let atOnce = max(1, deadlines.handOffsAtOnce / giverCount)
+    let atOnce = max(1, maxHandOffs / giverCount)
     handOffNotBefore = max(handOffNotBefore, now - pauseBetweenHandOffs * atOnce)
     for record in unwanted where handingOff.count < atOnce {
       let slot = record.slot
@@ -205,8 +210,7 @@ extension SlotGovernor {
     guard node != me, let entry = view[node], entry.status == .alive, entry.record.member.weight > 0 else {
       return false
     }
-    // A member that accepts no connections stays alive until some probes after its time to connect.
-    let provenAt = max(entry.since + deadlines.rebalanceDelay, entry.connectingUntil + deadlines.probeInterval * 5)
+    let provenAt = max(entry.since + deadlines.rebalanceDelay, entry.connectingUntil + deadlines.suspectedWithin)
     guard isDraining || now >= provenAt else { return false }
     guard let heartbeat = reading[node] else { return false }
     return age(of: heartbeat, reading: reading, now: now) <= maxFreshAge
@@ -256,13 +260,14 @@ extension SlotGovernor {
     orphans = Dictionary(uniqueKeysWithValues: slots.map { ($0, orphans[$0] ?? now) })
   }
 
-  /// Each timeout it is another node's turn, in case that one cannot claim either.
+  /// One node may adopt a slot at first. Their number doubles with each timeout, in case those cannot claim either.
   private func orphansToAdopt(now: MonotonicTime) -> [Slot] {
     guard !orphans.isEmpty, let rank = placement.candidates.firstIndex(where: { $0.node == me }) else { return [] }
     let timeout = deadlines.orphanTimeout + storeLatency * 2
     return orphans.filter { slot, since in
       guard now - since >= timeout, reservations[slot] == nil, wantedOwner(of: slot) != me else { return false }
-      return (slot.number + Int((now - since) / timeout)) % placement.candidates.count == rank
+      let adopters = 1 << min(Int((now - since) / timeout) - 1, 20)
+      return (slot.number + rank) % placement.candidates.count < adopters
     }
     .keys.sorted()
   }

@@ -44,6 +44,10 @@ public struct Deadlines: Sendable, Equatable {
   /// just after it has joined is found later.
   public var connectGrace: Duration = .seconds(3)
 
+  /// How long after `connectGrace` a member that accepts no connections is suspected. Default 1 s; an assumption, not a
+  /// timer. Until then no slot is handed to a member that has not responded to a probe.
+  public var suspectedWithin: Duration = .seconds(1)
+
   /// The interval of `SendBudget`. Default 200 ms; longer while round trips are slow.
   public var budgetInterval: Duration = .milliseconds(200)
 
@@ -213,6 +217,13 @@ public struct Deadlines: Sendable, Equatable {
   /// Fewer: rebalancing takes longer. More: more rooms stand still at the same time.
   public var handOffsAtOnce = 8
 
+  /// The store's latency up to which `handOffsAtOnce` holds. Default 100 ms. Above it, that number grows in proportion,
+  /// up to `maxHandOffFactor` times.
+  ///
+  /// More: with a slow store, a drain does not end within `drainLimit`. Less: more rooms stand still at the same time.
+  public var handOffLatency: Duration = .milliseconds(100)
+  public var maxHandOffFactor = 16
+
   /// The delay between two hand-offs, by a draining node, or by all nodes together to a new one. Missed ones are caught
   /// up. Default 5 ms.
   ///
@@ -258,7 +269,7 @@ public struct Deadlines: Sendable, Equatable {
   /// Less: more slots are handed off than others claim. More: a slot that nobody claims delays the rest.
   public var claimWithin: Duration = .seconds(1)
 
-  /// How long a slot may be without a live owner before the other nodes take turns to claim it. Default 3 s.
+  /// How long a slot may be without a live owner before other nodes adopt it. Default 3 s.
   ///
   /// It covers nodes that disagree about placement. Less: slots move twice in a slow failover. More: they wait longer.
   public var orphanTimeout: Duration = .seconds(3)

@@ -536,6 +536,25 @@ struct SlotGovernorTests {
     #expect(claims(in: seat.pass(3300)).map(\.slot) == [slot])
   }
 
+  @Test("one node adopts all free slots within four timeouts if seven others claim nothing")
+  func onlyAdopter() {
+    var seat = Seat()
+    let names = "abcdefgh".map(String.init)
+    seat.view = Scene.view(names.map { Scene.record($0) })
+    seat.heartbeats = names.map { ("\($0)/1", 100) }
+    for _ in 0..<125 { _ = seat.grant(seat.pass(100)) }
+    #expect(seat.governor.heldSlots.count == Slot.count)
+  }
+
+  @Test("a slow store gets more hand-offs at once", arguments: [(0, 8), (90, 8), (200, 32), (5000, 128)])
+  func handOffsWithSlowStore(writeMillis: Int, expected: Int) {
+    var seat = Seat.withAll()
+    seat.writeLatency = .milliseconds(writeMillis)
+    seat.view = Scene.view(["a", "b"].map { Scene.record($0) })
+    seat.heartbeats.append(("b/1", 100))
+    #expect(handOffs(in: seat.pass(2000)).count == expected)
+  }
+
   @Test("an adopted slot is kept for longer each time")
   func adoptedSlotStays() throws {
     var seat = Seat.besideB()
