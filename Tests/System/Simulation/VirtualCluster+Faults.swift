@@ -250,6 +250,7 @@ extension VirtualCluster {
     isHealed = true
     endSlowness()
     if seed.isMultiple(of: 3) { startSecondFault() }
+    if hasFirewall { addFirewall() }
     guard seed.isMultiple(of: 4) else { return }
     let name = chance.pick(nodeNames)
     note("but \(name) never gets a connection for commits again")
@@ -273,6 +274,13 @@ extension VirtualCluster {
       note("but \(gateway) never reaches \(node) again")
       network.weather.blocked = Set(Self.ways(between: [gateway], and: [node]))
     }
+  }
+
+  private func addFirewall() {
+    let (name, isInbound) = (chance.pick(nodeNames), chance.once(in: 2))
+    note("but \(name) never \(isInbound ? "accepts" : "opens") a connection again")
+    let others = (nodeNames + Self.gatewayNames).filter { $0 != name }
+    network.addFirewall(others.map { isInbound ? .init(from: $0, to: name) : .init(from: name, to: $0) })
   }
 
   func endSlowness() {

@@ -30,6 +30,8 @@ final class VirtualCluster: @unchecked Sendable {
   var hasOutages: Bool { seed.isMultiple(of: 2) }
   private var hasLostCommits: Bool { seed % 4 == 3 && !hasPoison }
   private var hasIdleIsland: Bool { seed % 4 == 1 }
+  /// Whether, in the end, one node's connections can only be opened from one side.
+  var hasFirewall: Bool { seed % 12 == 5 }
   /// Whether a client sends a dish that traps its node, again and again.
   var hasPoison: Bool { seed % 5 == 1 }
   /// The epoch of the poisoned room's slot when its second crash was saved. No later owner may crash.
@@ -42,6 +44,7 @@ final class VirtualCluster: @unchecked Sendable {
   var named: [String: String] = [:]
   private(set) var violation: Violation?
   private(set) var trace: [String] = []
+  private var lastLine = ""
   private(set) var fingerprint = StableHasher(seed: 0)
   var counts = Counts()
   /// The positions that clients were told, with the times. Used to check readings.
@@ -114,6 +117,7 @@ final class VirtualCluster: @unchecked Sendable {
     wait(until: deadline) { stillWaiting }
     if violation == nil { judge() }
     for client in clients { client.leave() }
+    if hasFirewall { expectRest() }
     endSlowness()
     wait(until: scheduler.now + 30 * Self.second) { leak }
     counts.fenced = store.fenced
@@ -145,6 +149,14 @@ final class VirtualCluster: @unchecked Sendable {
       guard scheduler.now < deadline else { return violate(.liveness, problem) }
       run(until: scheduler.now + Self.second / 4)
     }
+  }
+
+  private func expectRest() {
+    run(until: scheduler.now + 30 * Self.second)
+    let (slots, line) = (store.slots, lastLine)
+    run(until: scheduler.now + 15 * Self.second)
+    if lastLine != line { violate(.liveness, "the cluster does not come to rest: \(lastLine)") }
+    if store.slots != slots { violate(.liveness, "slots keep moving") }
   }
 
   /// What is still held or wrong after all clients have left.
@@ -325,6 +337,7 @@ final class VirtualCluster: @unchecked Sendable {
   func note(_ text: @autoclosure () -> String) {
     let line = "\(scheduler.now / 1000) µs  \(text())"
     fingerprint.combine(line)
+    lastLine = line
     if keepsTrace { trace.append(line) }
   }
 }

@@ -18,6 +18,8 @@ final class VirtualNetwork {
     var delay: ClosedRange<Int64> = 100_000...800_000
     /// Blocked directions between processes.
     var blocked: Set<Way> = []
+    /// Directions in which no connection can be opened.
+    var firewalled: Set<Way> = []
   }
 
   struct Way: Hashable {
@@ -58,6 +60,14 @@ final class VirtualNetwork {
     for end in stream.ends { end.hasEnded(.failed("reset")) }
   }
 
+  /// Also breaks the streams that were opened in these directions.
+  func addFirewall(_ ways: [Way]) {
+    weather.firewalled = Set(ways)
+    for stream in streams where ways.contains(Way(from: stream.ends[0].peers.name, to: stream.ends[1].peers.name)) {
+      for end in stream.ends { end.hasEnded(.failed("reset")) }
+    }
+  }
+
   /// Called after each change of what is blocked.
   func unblock() { for stream in streams { stream.flow() } }
 
@@ -67,7 +77,8 @@ final class VirtualNetwork {
 
   fileprivate func dial(_ from: VirtualPeers, _ address: PeerAddress, _ number: Int) {
     let (to, host) = (ends[address.host], address.host)
-    if isBlocked(from.name, host) || isBlocked(host, from.name) || to?.life.isPaused == true {
+    let isFirewalled = weather.firewalled.contains(Way(from: from.name, to: host))
+    if isFirewalled || isBlocked(from.name, host) || isBlocked(host, from.name) || to?.life.isPaused == true {
       // Also long enough for connections that a paused machine accepts but does not answer.
       return scheduler.after(1_000_000_000, as: from.life) { from.failed(address, number, .unreachable("no answer")) }
     }

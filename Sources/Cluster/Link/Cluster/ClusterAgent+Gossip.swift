@@ -67,8 +67,11 @@ extension ClusterAgent {
     if connection == nil {
       dial(address, network)
       // A process that joins gets the owners over its own connection. Its clients would wait for the next exchange.
-      if case .pushPullReply = message.body {
-        connection = state.withLock { $0.trust.lines.last { $0.peer.node == node } }
+      // Only at first: if a firewall lets just one side dial, the two would refute their deaths again and again.
+      if case .pushPullReply = message.body, let node {
+        connection = state.withLock { state in
+          state.swim.isConnecting(node, now: clock()) ? state.trust.lines.last { $0.peer.node == node } : nil
+        }
       }
     }
     guard let connection, trusts(connection) else { return }

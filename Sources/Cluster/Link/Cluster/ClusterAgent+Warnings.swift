@@ -4,7 +4,8 @@ import Membership
 import RoomCore
 import Synchronization
 
-/// Tells operators of peers on another store, of settings that differ, of a slow store connection, and of slots that wait.
+/// Tells operators of peers that are unreachable or on another store, of settings that differ, of a slow store
+/// connection, and of slots that wait.
 extension ClusterAgent {
   /// What is wrong now, in sentences.
   package var warnings: [String] { state.withLock { $0.warnings } }
@@ -39,6 +40,16 @@ extension ClusterAgent {
       "this node cannot claim or hand off slots: \(cause.explanation)", metadata: ["cause": "\(cause.rawValue)"])
   }
 
+  /// The names of those that have been unconnected for longer than a dead node's heartbeat counts, in order.
+  private func unreachableNodes() -> [String] {
+    let now = clock()
+    return state.withLock { state in
+      let times = state.trust.unconnectedNodes(state.swim.me).map { ($0, state.unconnectedSince[$0] ?? now) }
+      state.unconnectedSince = Dictionary(uniqueKeysWithValues: times)
+      return times.filter { now - $1 >= deadlines.waitWarning }.map(\.0).sorted()
+    }
+  }
+
   /// Logs each new warning once.
   func updateWarnings(_ own: [SharedSetting]) {
     let (foreign, differences, isYielding) = state.withLock {
@@ -58,6 +69,12 @@ extension ClusterAgent {
           ? "this process's store is a copy of the one used by \(names), so it is not part of their cluster. "
             + "Correct --store, or give a rehearsal its own --join and --peer-secret"
           : "peers that write to another store are ignored: \(names). Check --store and --join on both sides")
+    }
+    let unreachable = unreachableNodes()
+    if !unreachable.isEmpty {
+      current.append(
+        "this process cannot connect to \(unreachable.joined(separator: ", ")). "
+          + "Check the firewall and the peer addresses")
     }
     if isYielding {
       current.append("this node is much slower to reach the store than its peers, and has left them its slots")

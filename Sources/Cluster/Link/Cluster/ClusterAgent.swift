@@ -46,6 +46,8 @@ package final class ClusterAgent: Sendable {
     var dialed: [PeerAddress: MonotonicTime] = [:]
     var settings = SettingsExchange()
     var warnings: [String] = []
+    /// By the names of the nodes that this process cannot connect to.
+    var unconnectedSince: [String: MonotonicTime] = [:]
     var lastDecision = MonotonicTime.zero
     var lastTick = MonotonicTime.zero
     var timer = Timer.stopped

@@ -304,6 +304,11 @@ public struct Swim: Sendable {
 
   public func isLive(_ node: NodeID) -> Bool { node == me || index(of: node).map { peers[$0].isLive } ?? false }
 
+  /// Whether a member has only just joined or returned, and has not responded to a probe.
+  public func isConnecting(_ node: NodeID, now: MonotonicTime) -> Bool {
+    index(of: node).map { peers[$0].isLive && now < peers[$0].connectingUntil } ?? false
+  }
+
   /// The addresses to keep a connection to.
   public func wantedAddresses(now: MonotonicTime) -> Set<PeerAddress> {
     Set(livePeers.map { peers[$0].record.member.address } + unreachedAddresses(now: now))
@@ -325,10 +330,14 @@ public struct Swim: Sendable {
   }
 
   /// The number of live members, this one included.
-  var liveCount: Int { 1 + peers.indices.count { peers[$0].isLive } }
+  var liveCount: Int {
+    var count = 1
+    peers.span.borrowEach { if $0.isLive { count += 1 } }
+    return count
+  }
 
   /// Indexes of `peers`.
-  var livePeers: [Int] { peers.indices.filter { peers[$0].isLive } }
+  var livePeers: [Int] { peers.indices.filter { peers[$0].record.status.isLive } }
 
   func index(of node: NodeID) -> Int? {
     let position = peers.partitioningIndex { $0.record.node >= node }
