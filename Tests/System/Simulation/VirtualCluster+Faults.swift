@@ -277,7 +277,8 @@ extension VirtualCluster {
   }
 
   private func addFirewall() {
-    let (name, isInbound) = (chance.pick(nodeNames), chance.once(in: 2))
+    let (names, isInbound) = [(nodeNames, true), (nodeNames, false), (Self.gatewayNames, true)][Int(seed / 12 % 3)]
+    let name = chance.pick(names)
     note("but \(name) never \(isInbound ? "accepts" : "opens") a connection again")
     let others = (nodeNames + Self.gatewayNames).filter { $0 != name }
     network.addFirewall(others.map { isInbound ? .init(from: $0, to: name) : .init(from: name, to: $0) })

@@ -30,7 +30,7 @@ final class VirtualCluster: @unchecked Sendable {
   var hasOutages: Bool { seed.isMultiple(of: 2) }
   private var hasLostCommits: Bool { seed % 4 == 3 && !hasPoison }
   private var hasIdleIsland: Bool { seed % 4 == 1 }
-  /// Whether, in the end, one node's connections can only be opened from one side.
+  /// Whether, in the end, one process's connections can only be opened from one side.
   var hasFirewall: Bool { seed % 12 == 5 }
   /// Whether a client sends a dish that traps its node, again and again.
   var hasPoison: Bool { seed % 5 == 1 }

@@ -14,6 +14,13 @@ struct SimulationTests {
     print(lastLine(of: output))
   }
 
+  @Test(
+    "the cluster comes to rest beside a node that cannot dial, or a gateway that cannot be dialed", arguments: [17, 29])
+  func firewall(seed: Int) async throws {
+    let output = try await simulate(["--seeds", "1", "--first", "\(seed)"]).output
+    #expect(output.contains("0 break safety, 0 liveness"), "\(output.suffix(4000))")
+  }
+
   @Test("twelve nodes that are short of processor time stay calm, and keep nothing of members that have gone")
   func membership() async throws {
     let (exit, output) = try await simulate(["--nodes", "12", "--seeds", "2"])

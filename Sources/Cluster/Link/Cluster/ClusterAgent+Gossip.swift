@@ -66,17 +66,25 @@ extension ClusterAgent {
     var connection = node.flatMap { network.line(to: $0) } ?? network.line(to: address)
     if connection == nil {
       dial(address, network)
-      // A process that joins gets the owners over its own connection. Its clients would wait for the next exchange.
-      // Only at first: if a firewall lets just one side dial, the two would refute their deaths again and again.
-      if case .pushPullReply = message.body, let node {
-        connection = state.withLock { state in
-          state.swim.isConnecting(node, now: clock()) ? state.trust.lines.last { $0.peer.node == node } : nil
-        }
-      }
+      connection = node.flatMap { incomingLine(from: $0, for: message) }
     }
     guard let connection, trusts(connection) else { return }
     metrics.gossipSent.increment()
     connection.send(.gossip(message.encode()))
+  }
+
+  /// The member's own connection, if it may carry the message while this process has none to it.
+  ///
+  /// A node must dial and be dialed. If it got responses behind a firewall that allows only one of the two, it would refute
+  /// its death again and again.
+  private func incomingLine(from member: NodeID, for message: GossipMessage) -> (any PeerLine)? {
+    state.withLock { state in
+      guard let line = state.trust.lines.last(where: { $0.peer.node == member }) else { return nil }
+      if line.peer.kind == .gateway, state.trust.canDial(state.swim.me) { return line }
+      // A process that joins needs the owners. Its clients would wait for the next exchange.
+      guard case .pushPullReply = message.body, state.swim.isConnecting(member, now: clock()) else { return nil }
+      return line
+    }
   }
 
   private func dial(_ address: PeerAddress, _ network: any PeerLines) {

@@ -74,7 +74,7 @@ extension ClusterAgent {
     if !unreachable.isEmpty {
       current.append(
         "this process cannot connect to \(unreachable.joined(separator: ", ")). "
-          + "Check the firewall and the peer addresses")
+          + "If that runs, check the firewall, DNS and --peer-address")
     }
     if isYielding {
       current.append("this node is much slower to reach the store than its peers, and has left them its slots")

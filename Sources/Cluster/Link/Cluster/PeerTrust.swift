@@ -21,11 +21,13 @@ struct PeerTrust: Sendable {
   var nodeLines: [any PeerLine] { lines.filter { $0.peer.kind == .node } }
   var dialedNodeLines: [any PeerLine] { nodeLines.filter { $0.direction != .incoming } }
 
-  /// The other nodes that write heartbeats, but to which this process has no connection of its own.
+  /// The names of the other nodes that wrote heartbeats at the last read, and to which this process has dialed no connection.
   func unconnectedNodes(_ me: NodeID) -> Set<String> {
     Set(verifier.freshRows.keys.map(\.stableName)).subtracting(
       dialedNodeLines.map(\.peer.node.stableName) + [me.stableName])
   }
+
+  func canDial(_ me: NodeID) -> Bool { !dialedNodeLines.isEmpty || unconnectedNodes(me).isEmpty }
 
   /// Whether the cluster's nodes use two stores, or are moving to a new history.
   var isSplit: Bool { !diverged.isEmpty }

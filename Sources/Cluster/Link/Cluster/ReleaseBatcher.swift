@@ -10,7 +10,7 @@ final class ReleaseBatcher: Sendable {
   private typealias Request = (record: SlotRecord, caller: CheckedContinuation<StoreError?, Never>)
 
   private let write: Write
-  /// Nil while nothing is written. At most `Deadlines.handOffsAtOnce`.
+  /// Nil while nothing is written. Bounded by the hand-offs that the governor runs at once.
   private let waiting = Mutex<[Request]?>(nil)
 
   var waitingCount: Int { waiting.withLock { $0?.count ?? 0 } }

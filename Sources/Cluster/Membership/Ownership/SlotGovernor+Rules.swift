@@ -153,7 +153,9 @@ extension SlotGovernor {
 
   /// A hand-off takes a release and a claim. With a slow store, more of them share each of those requests.
   private var maxHandOffs: Int {
-    deadlines.handOffsAtOnce * min(max(1, Int(storeLatency / deadlines.handOffLatency)), deadlines.maxHandOffFactor)
+    // The shortest, so that one slow response does not stop many rooms at once.
+    let factor = Int((latencies.min() ?? .zero) / deadlines.handOffLatency)
+    return deadlines.handOffsAtOnce * min(max(1, factor), deadlines.maxHandOffFactor)
   }
 
   /// How long other nodes may take to load this many rooms.

@@ -71,7 +71,7 @@ public struct SlotGovernor: Sendable {
 
   var reading: StoreReading?
   /// Of the last readings.
-  private var latencies: [Duration] = []
+  private(set) var latencies: [Duration] = []
   /// The longest of them. Limits on ages grow by it, so that a slow store delays decisions but does not prevent them.
   private(set) var storeLatency = Duration.zero
   /// Since when reads have come without a gap and have contained recent heartbeats of this node. Only then does an old

@@ -336,7 +336,7 @@ public struct Swim: Sendable {
     return count
   }
 
-  /// Indexes of `peers`.
+  /// Indexes of `peers`. `Peer.isLive` would copy each of them.
   var livePeers: [Int] { peers.indices.filter { peers[$0].record.status.isLive } }
 
   func index(of node: NodeID) -> Int? {

@@ -217,8 +217,7 @@ public struct Deadlines: Sendable, Equatable {
   /// Fewer: rebalancing takes longer. More: more rooms stand still at the same time.
   public var handOffsAtOnce = 8
 
-  /// The store's latency up to which `handOffsAtOnce` holds. Default 100 ms. Above it, that number grows in proportion,
-  /// up to `maxHandOffFactor` times.
+  /// A slow store gets `handOffsAtOnce` for each such span of its latency, up to `maxHandOffFactor` times. Default 100 ms.
   ///
   /// More: with a slow store, a drain does not end within `drainLimit`. Less: more rooms stand still at the same time.
   public var handOffLatency: Duration = .milliseconds(100)

@@ -555,6 +555,16 @@ struct SlotGovernorTests {
     #expect(handOffs(in: seat.pass(2000)).count == expected)
   }
 
+  @Test("a short spike of the store's latency starts no further hand-offs")
+  func handOffsAfterSpike() {
+    var seat = Seat.withAll()
+    seat.view = Scene.view(["a", "b"].map { Scene.record($0) })
+    seat.heartbeats.append(("b/1", 100))
+    let before = seat.pass(1000)
+    seat.writeLatency = .seconds(1)
+    #expect(handOffs(in: before + seat.pass(200)).count == 8)
+  }
+
   @Test("an adopted slot is kept for longer each time")
   func adoptedSlotStays() throws {
     var seat = Seat.besideB()
