@@ -205,7 +205,11 @@ extension SlotGovernor {
     placement.isBounded && !isDraining && now - placedAt < deadlines.rebalanceDelay + storeLatency
   }
 
-  func isKept(_ slot: Slot, now: MonotonicTime) -> Bool { adoptions[slot].map { now < $0.until } ?? false }
+  func isKept(_ slot: Slot, now: MonotonicTime) -> Bool {
+    guard let adoption = adoptions[slot] else { return false }
+    // Nodes up to 0.5.0, which may run until placement is bounded, claim nothing while the store is slow.
+    return now < adoption.until || (!placement.isBounded && storeLatency > deadlines.readingBound)
+  }
 
   /// Whether another node will be able to claim a slot that is handed to it.
   func canTake(_ node: NodeID, _ view: ClusterView, reading: StoreReading, now: MonotonicTime) -> Bool {

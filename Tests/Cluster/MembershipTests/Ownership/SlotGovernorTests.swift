@@ -582,6 +582,18 @@ struct SlotGovernorTests {
     }
   }
 
+  @Test("below feature level 6, an adopted slot is kept while the store is slow")
+  func adoptedSlotWithSlowStore() throws {
+    var seat = Seat.besideB()
+    let slot = try #require(seat.rows.first { $0.owner == NodeID("b/1") }?.slot)
+    seat.own(slot.number..<(slot.number + 1), nil)
+    seat.writeLatency = .milliseconds(600)
+    for _ in 0..<150 where seat.governor.epoch(of: slot) == nil { _ = seat.grant(seat.pass(100)) }
+    #expect(seat.pass(30_000).isEmpty)
+    seat.writeLatency = .zero
+    #expect(handOffs(in: seat.pass(500)).map(\.slot) == [slot])
+  }
+
   @Test("an outage of the store does not count towards an adoption")
   func orphanInOutage() throws {
     var seat = Seat.besideB()
