@@ -45,14 +45,12 @@ extension SlotGovernor {
   // MARK: Majority
 
   mutating func judgeMajority(
-    _ view: ClusterView, reading: StoreReading, now: MonotonicTime
+    _ view: ClusterView, _ ownership: OwnershipTable, reading: StoreReading, now: MonotonicTime
   ) -> [SlotDirective] {
     let fresh = freshNodes(view, reading: reading, now: now)
     let reached = fresh.filter { $0 == me || view[$0]?.status == .alive }
-    // If there are two halves, the one with the lowest id continues.
-    let isMajority =
-      reached.count * 2 > fresh.count || (reached.count * 2 == fresh.count && reached.first == fresh.first)
-    if isMajority {
+    let isTie = reached.count * 2 == fresh.count
+    if isTie ? winsTie(reached, among: fresh, ownership, reading: reading) : reached.count * 2 > fresh.count {
       minoritySince = nil
       if hasSteppedDown { returnedAt = now }
       hasSteppedDown = false
@@ -63,6 +61,17 @@ extension SlotGovernor {
     guard now - since >= deadlines.stepDownGrace + storeLatency * 2, !hasSteppedDown else { return [] }
     hasSteppedDown = true
     return [.stepDown(.minority(reached: reached.count, fresh: fresh.count), giveUpAll())]
+  }
+
+  /// The half with the lowest id continues, unless only the other one owns slots: nodes that have stepped down are probably
+  /// cut off from the gateways too. Nodes up to 0.5.0, which may run until placement is bounded, only compare ids.
+  private func winsTie(_ half: [NodeID], among all: [NodeID], _ ownership: OwnershipTable, reading: StoreReading)
+    -> Bool
+  {
+    let owners = reading.isPlacementBounded ? all.filter { !ownership.slots(of: $0).isEmpty } : []
+    let ownOwners = owners.count(where: half.contains)
+    let isOneSided = !owners.isEmpty && (ownOwners == 0 || ownOwners == owners.count)
+    return isOneSided ? ownOwners > 0 : half.first == all.first
   }
 
   /// The nodes that count for a majority, this one included, in order.

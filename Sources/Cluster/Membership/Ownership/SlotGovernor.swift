@@ -265,7 +265,7 @@ public struct SlotGovernor: Sendable {
       // The release may have failed.
       if reading.startedAt - yieldedAt > deadlines.heartbeatDead { directives += strays(ownership, now: now) }
     } else if isUsable(reading, now: now) {
-      directives += judgeMajority(view, reading: reading, now: now)
+      directives += judgeMajority(view, ownership, reading: reading, now: now)
       computePlacement(view, reading: reading, now: now)
       if !reservations.isEmpty { reservations = reservations.filter { now < $0.value.until } }
       findOrphans(view, ownership, reading: reading, now: now)

@@ -134,6 +134,19 @@ struct FailureTests {
     }
   }
 
+  @Test("a node that was cut off does not take over when one of the other two is killed", arguments: 0..<3)
+  func cutOffAndKilled(lonely: Int) {
+    let cluster = Self.settled(seed: 1, nodes: 3)
+    let others = (0..<3).filter { $0 != lonely }
+    cluster.partition([lonely], from: others)
+    cluster.run(for: .seconds(8))
+    cluster.crash(others[0])
+    cluster.run(for: .seconds(10))
+    #expect(cluster.store.slots(of: cluster.processes[others[1]].node).count == Slot.count)
+    #expect(cluster.stepDowns.count == 1)
+    Self.expectSafe(cluster)
+  }
+
   @Test(
     "a node that can only send or only receive steps down, and the others serve its slots", arguments: [true, false])
   func oneWay(canSend: Bool) {
