@@ -50,7 +50,7 @@ extension SlotGovernor {
     let fresh = freshNodes(view, reading: reading, now: now)
     let reached = fresh.filter { $0 == me || view[$0]?.status == .alive }
     let isTie = reached.count * 2 == fresh.count
-    if isTie ? winsTie(reached, among: fresh, ownership, reading: reading) : reached.count * 2 > fresh.count {
+    if isTie ? winsTie(reached, among: fresh, view, ownership, now: now) : reached.count * 2 > fresh.count {
       minoritySince = nil
       if hasSteppedDown { returnedAt = now }
       hasSteppedDown = false
@@ -58,21 +58,36 @@ extension SlotGovernor {
     }
     let since = minoritySince ?? now
     minoritySince = since
-    guard now - since >= deadlines.stepDownGrace + storeLatency * 2, !hasSteppedDown else { return [] }
+    guard now - since >= stepDownDelay, !hasSteppedDown else { return [] }
     hasSteppedDown = true
     return [.stepDown(.minority(reached: reached.count, fresh: fresh.count), giveUpAll())]
   }
 
-  /// The half with the lowest id continues, unless only the other one owns slots: nodes that have stepped down are probably
-  /// cut off from the gateways too. Nodes up to 0.5.0, which may run until placement is bounded, only compare ids.
-  private func winsTie(_ half: [NodeID], among all: [NodeID], _ ownership: OwnershipTable, reading: StoreReading)
-    -> Bool
-  {
-    let owners = reading.isPlacementBounded ? all.filter { !ownership.slots(of: $0).isEmpty } : []
-    let ownOwners = owners.count(where: half.contains)
-    let isOneSided = !owners.isEmpty && (ownOwners == 0 || ownOwners == owners.count)
-    return isOneSided ? ownOwners > 0 : half.first == all.first
+  /// Which of two equal halves continues: the one with all gateways, or else the only one with slots, or else the one with
+  /// the lowest id.
+  private func winsTie(
+    _ half: [NodeID], among all: [NodeID], _ view: ClusterView, _ ownership: OwnershipTable, now: MonotonicTime
+  ) -> Bool {
+    let hasLowestID = half.first == all.first
+    // Nodes up to 0.5.0, which may run until placement is bounded, only compare ids.
+    guard reading?.isPlacementBounded == true else { return hasLowestID }
+    let gateways = view.members.filter { !$0.record.member.isNode && $0.status != .left }
+    // By name, because earlier runs stay in the view.
+    let reached = Set(gateways.filter { $0.status == .alive }.map(\.record.member.name))
+    if !reached.isEmpty, gateways.allSatisfy({ reached.contains($0.record.member.name) }) { return true }
+    let owners = all.filter { !ownership.slots(of: $0).isEmpty }
+    let hasSlots = owners.contains(where: half.contains)
+    let lacksGateways = !gateways.isEmpty && reached.isEmpty
+    // A half without gateways steps down, so that the other one wins even if a gateway has died.
+    guard owners.allSatisfy(half.contains) else { return hasLowestID && hasSlots && !lacksGateways }
+    // It only takes over if the other one has had the time to do so.
+    if lacksGateways, let minoritySince, now - minoritySince < stepDownDelay * 2 + deadlines.returnGrace {
+      return false
+    }
+    return hasSlots || !reached.isEmpty || hasLowestID
   }
+
+  private var stepDownDelay: Duration { deadlines.stepDownGrace + storeLatency * 2 }
 
   /// The nodes that count for a majority, this one included, in order.
   ///

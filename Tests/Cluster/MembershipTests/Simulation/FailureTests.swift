@@ -147,6 +147,36 @@ struct FailureTests {
     Self.expectSafe(cluster)
   }
 
+  @Test("of two nodes whose only gateway has died, one continues after a partition")
+  func tieWithoutGateways() {
+    let cluster = Self.settled(seed: 1, nodes: 2, gateways: 1)
+    cluster.crash(2)
+    cluster.partition([0], from: [1])
+    cluster.run(for: .seconds(15))
+    let claims = cluster.store.claimsWon
+    cluster.run(for: .seconds(20))
+    #expect(cluster.isServed && cluster.store.claimsWon == claims)
+    #expect(Set(cluster.store.rows.map(\.owner)).count == 1)
+  }
+
+  enum SecondFault: CaseIterable { case none, otherPauses, deadGateway }
+
+  @Test("of two nodes, the one that reaches the gateways continues", arguments: 0..<2, SecondFault.allCases)
+  func tieWithGateways(lonely: Int, fault: SecondFault) {
+    let cluster = Self.settled(seed: 1, nodes: 2, gateways: 2)
+    if fault == .deadGateway { cluster.crash(3) }
+    cluster.partition([lonely], from: cluster.live)
+    // Long enough for the one that is cut off to take all slots.
+    if fault == .otherPauses { cluster.pause(1 - lonely, for: .seconds(20)) }
+    cluster.run(for: .seconds(fault == .otherPauses ? 30 : 10))
+    let claims = cluster.store.claimsWon
+    #expect(cluster.store.slots(of: cluster.processes[1 - lonely].node).count == Slot.count)
+    cluster.run(for: .seconds(20))
+    #expect(cluster.store.claimsWon == claims)
+    #expect(cluster.processes[lonely].governor.hasSteppedDown)
+    Self.expectSafe(cluster)
+  }
+
   @Test(
     "a node that can only send or only receive steps down, and the others serve its slots", arguments: [true, false])
   func oneWay(canSend: Bool) {
