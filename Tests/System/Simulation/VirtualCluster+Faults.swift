@@ -193,6 +193,16 @@ extension VirtualCluster {
     drainedGateway = nil
   }
 
+  /// Only the epoch stops a deposed owner if it keeps all clients, so that its successor writes nothing first.
+  func runBusyIsland() {
+    run(until: 3 * Self.second)
+    let owners = roomNames.map { store.slots[Slot(of: $0).number].owner }
+    guard let name = nodes.first(where: { owners.contains($0.node) })?.life.name else { return }
+    counts.faults += 1
+    block(Self.ways(between: [name] + Self.gatewayNames, and: nodeNames.filter { $0 != name }), for: 5 * Self.second)
+    run(until: 8 * Self.second)
+  }
+
   private func cutOff(_ node: VirtualProcess, with gateway: VirtualProcess, for time: Int64) {
     let side = [node.life.name, gateway.life.name]
     let others = (nodeNames + Self.gatewayNames).filter { !side.contains($0) }

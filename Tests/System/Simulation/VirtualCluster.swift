@@ -30,6 +30,7 @@ final class VirtualCluster: @unchecked Sendable {
   var hasOutages: Bool { seed.isMultiple(of: 2) }
   private var hasLostCommits: Bool { seed % 4 == 3 && !hasPoison }
   private var hasIdleIsland: Bool { seed % 4 == 1 }
+  private var hasBusyIsland: Bool { seed % 12 == 2 }
   /// Whether, in the end, one process's connections can only be opened from one side.
   var hasFirewall: Bool { seed % 12 == 5 }
   /// Whether a client sends a dish that traps its node, again and again.
@@ -99,6 +100,7 @@ final class VirtualCluster: @unchecked Sendable {
     startClients()
     read()
     if hasIdleIsland { runIdleIsland() }
+    if hasBusyIsland { runBusyIsland() }
     if hasLostCommits { scheduler.after(Int64(3 + chance.below(6)) * Self.second) { self.loseCommits() } }
     // An upgrade is finalized at some time.
     store.featureLevel = .rollback
