@@ -21,10 +21,14 @@ struct PeerTrust: Sendable {
   var nodeLines: [any PeerLine] { lines.filter { $0.peer.kind == .node } }
   var dialedNodeLines: [any PeerLine] { nodeLines.filter { $0.direction != .incoming } }
 
-  /// The names of the other nodes that wrote heartbeats at the last read, and to which this process has dialed no connection.
+  /// The names of the other nodes that wrote heartbeats at the last read.
+  private func otherNodes(_ me: NodeID) -> Set<String> {
+    Set(verifier.freshRows.keys.map(\.stableName)).subtracting([me.stableName])
+  }
+
+  /// Those to which this process has dialed no connection.
   func unconnectedNodes(_ me: NodeID) -> Set<String> {
-    Set(verifier.freshRows.keys.map(\.stableName)).subtracting(
-      dialedNodeLines.map(\.peer.node.stableName) + [me.stableName])
+    otherNodes(me).subtracting(dialedNodeLines.map(\.peer.node.stableName))
   }
 
   func canDial(_ me: NodeID) -> Bool { !dialedNodeLines.isEmpty || unconnectedNodes(me).isEmpty }
@@ -34,7 +38,7 @@ struct PeerTrust: Sendable {
 
   func isReached(_ me: NodeID) -> Bool {
     guard verifier.table != nil else { return false }
-    let others = Set(verifier.freshRows.keys.map(\.stableName)).subtracting([me.stableName])
+    let others = otherNodes(me)
     let callers = others.intersection(lines.filter { $0.direction == .incoming }.map(\.peer.node.stableName))
     return callers.count * 2 >= others.count
   }
