@@ -27,6 +27,9 @@ package final class NewsExchange: Sendable {
   package func owns(_ tenant: TenantID) -> Bool { owns(Slot(ofTenant: tenant)) }
   package func owns(_ room: RoomID) -> Bool { owns(Slot(of: room)) }
 
+  /// Whether members or owners have just changed, so that news may have been lost with a process.
+  package var hasClusterChanged: Bool { state.withLock { $0.peers }?.hasChanged ?? false }
+
   /// It skips no poll while news is likely to be missing: the cluster has just changed, or a peer is of an earlier release.
   package func makePollThrottle() -> PollThrottle {
     PollThrottle { [weak self] in self?.state.withLock { $0.peers }?.isUnreliable ?? false }
@@ -77,10 +80,9 @@ private struct NewsPeers {
 
   var table: RoutingTable { agent.table }
 
-  var isUnreliable: Bool {
-    table.unchangedFor < Self.settlingTime
-      || network.connections.contains { !$0.peer.features.contains(Self.hasDetails) }
-  }
+  var hasChanged: Bool { table.unchangedFor < Self.settlingTime }
+
+  var isUnreliable: Bool { hasChanged || network.connections.contains { !$0.peer.features.contains(Self.hasDetails) } }
 
   func send(_ events: [UInt8], of tenant: TenantID, to subscriptions: EventSubscriptions) {
     var news = TenantNews(tenant: tenant, topics: .events)

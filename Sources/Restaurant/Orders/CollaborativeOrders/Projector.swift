@@ -43,7 +43,9 @@ package final class Projector: Sendable {
   /// For each tenant. More are found by a later look.
   private static let mostWaiting = 10_000
   private static let roomsAtOnce = 100
-  private static let lookInterval = Duration.seconds(1)
+  /// After a failover each tick polls the store, so that a report whose news was lost waits for two ticks at most.
+  private static let tickInterval = Duration.milliseconds(250)
+  private static let ticksPerPoll = 4
   /// How long beginnings gather. Longer: fewer pages are written for each. Shorter: desks see a new cart sooner.
   private static let gathering = Duration.milliseconds(50)
 
@@ -86,9 +88,11 @@ package final class Projector: Sendable {
     directory.news.listen(to: .reports) { [weak self] in self?.add($0.rooms, of: $0.tenant) }
     await withDiscardingTaskGroup { group in
       group.addTask {
-        var last = Look()
-        await clock.repeatEvery(Self.lookInterval) {
-          if self.throttle.shouldPoll() { last = await self.look(after: last) }
+        var (last, tick) = (Look(), 0)
+        await clock.repeatEvery(Self.tickInterval) {
+          let isDue = tick == 0 && self.throttle.shouldPoll()
+          tick = (tick + 1) % Self.ticksPerPoll
+          if isDue || self.directory.news.hasClusterChanged { last = await self.look(after: last) }
         }
       }
       group.addTask { await self.tellBeginnings(clock: clock) }
