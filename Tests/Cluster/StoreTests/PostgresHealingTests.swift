@@ -75,6 +75,25 @@ struct PostgresHealingTests {
     withExtendedLifetime(stalled) {}
   }
 
+  @Test(arguments: ["t", "another"] as [TenantID])
+  func aProcessThatHangsInATenantsTurnIsEndedByTheNextOne(tenant: TenantID) async throws {
+    let (hanging, unrelated) = (try RawPostgres(database.url), try RawPostgres(database.url))
+    let lock = try #require(PostgresBeginning.turn(of: tenant).lock)
+    try unrelated.query("SELECT pg_advisory_lock(\(lock ^ 1))")
+    try hanging.query("SELECT pg_advisory_lock(\(lock))")
+    var opened: PostgresStore?
+    // Each step is repeated, because it may take longer than this on a busy machine.
+    try await eventually("a store") {
+      opened = try? await open { $0.answerTimeout = .seconds(2) }
+      return opened != nil
+    }
+    let store = try #require(opened)
+    try await eventually("the turn") { (try? await store.writeRecords(inTurnOf: tenant) { _ in true }) == true }
+    #expect(try raw.query("SELECT pg_try_advisory_lock(\(lock ^ 1))") == ["f"])
+    await store.close()
+    withExtendedLifetime((hanging, unrelated)) {}
+  }
+
   @Test func commitsCountAsFailingWhileOnlySmallStatementsArrive() async throws {
     let server = try await PostgresServer.shared()
     let proxy = try await DroppingProxy(before: server)

@@ -34,6 +34,22 @@ enum PostgresDeadSessions {
       NOT BETWEEN \(PostgresHeartbeats.ago(.seconds(1))) AND \(PostgresHeartbeats.now)
     """)
 
+  private static let lockHolder = PostgresStatement(
+    "end_lock_holder",
+    """
+    SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+    WHERE locktype = 'advisory' AND granted AND objsubid = 1 AND ((classid::int8 << 32) | objid::int8) = $1::int8
+      AND datname = current_database() AND usename = session_user AND wait_event = 'ClientRead'
+      AND state_change < clock_timestamp() - $2::int8 * interval '1 millisecond'
+    """)
+
+  /// Ends the session that holds an advisory lock, if it has waited so long for its own process.
+  static func endHolder(of lock: Int64, idleFor idle: Duration, on connection: PostgresConnection)
+    throws(PostgresFailure)
+  {
+    _ = try connection.run(lockHolder, PostgresParameters([.integer(lock), .integer(idle.clampedMillis)]))
+  }
+
   /// Only of this role, database and application. It reads all sessions, so it is skipped if another process has just done it.
   static func endStalled(on connection: PostgresConnection, _ settings: PostgresConfiguration) throws(PostgresFailure) {
     let due = connection.usesHeartbeatTable ? try PostgresHeartbeats.run(dueSweep, on: connection) : nil

@@ -59,6 +59,9 @@ extension PostgresStore: RecordStore {
           } catch let failure as PostgresFailure where failure.isLockTimeout && begin?.isTurn == true {
             // By then the server has ended a session that hangs.
             guard ContinuousClock.now < start + connection.answerTimeout + Self.patience else { throw failure }
+            if let lock = begin?.lock {
+              try PostgresDeadSessions.endHolder(of: lock, idleFor: connection.answerTimeout * 0.4, on: connection)
+            }
             return Value?.none
           }
         }
