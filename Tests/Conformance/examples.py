@@ -177,7 +177,7 @@ def helm(machine, database):
     pods = Pods(machine, output_of(template), secret)
     pods.start()
     merged = output_of([machine.program, "load", "merge", *pods.run_job("lunch-load")])
-    expect(merged.startswith("Passed: 10 orders"), merged)
+    expect(merged.startswith("Passed: ") and " 10 orders reached" in merged, merged)
     pods.run_hook("lunch-test")
     expect("no migration is due" in pods.run_hook("lunch-migration"), "the migration has not found the store")
     port = machine.port("lunch-gateway-0", 1999)

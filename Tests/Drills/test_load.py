@@ -1,15 +1,113 @@
-"""`stonepot load orders` against one server."""
+"""Loads and drills against one server."""
 
-import os
+import json
+import signal
 import subprocess
+import time
+from pathlib import Path
 
-from blackbox import Server
+import pytest
+
+from blackbox import Process, Server, free_port
+from conftest import BUILT, SMALL
+
+NO_LIMITS = ["--address-limits=off", "--address-rooms=off", "--message-rate=off", "--key-rate=off"]
+REPORTS = ["--json=report.json", "--html=report.html", "--junit=report.xml"]
+ORDERS = ["--set=receiver=127.0.0.1:0", "--set=tableShare=0"]
+
+
+@pytest.fixture
+def server(tmp_path):
+    server = Server(tmp_path, *NO_LIMITS, "--webhook-private-addresses")
+    yield server
+    server.kill()
+
+
+def start(server, *arguments: str):
+    return Process([BUILT, *arguments, f"--url={server.url}", *REPORTS], Path("output.txt"))
+
+
+def interrupt(tool, number):
+    """Returns the JSON of its partial report."""
+    tool.send_signal(number)
+    assert tool.wait(300) == 128 + number, tool.log.read_text()
+    for name in ("output.txt", "report.html", "report.xml"):
+        assert "Interrupted: this report is partial" in Path(name).read_text()
+    report = json.loads(Path("report.json").read_text())
+    assert report["isInterrupted"]
+    return report
+
+
+def test_an_interrupted_load_reports_a_pause_of_the_server_and_deletes_its_webhook(server):
+    settings = ["--set=roomPrefix=r", "--set=ordersPerSecond=1", "--set=measuredSeconds=3600"]
+    with start(server, "load", "orders", *ORDERS, *settings) as tool:
+        tool.wait_until(lambda: " 5 s " in tool.log.read_text())
+        server.process.send_signal(signal.SIGSTOP)
+        time.sleep(4)
+        server.process.send_signal(signal.SIGCONT)
+        assert len(server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"]) == 1
+        report = interrupt(tool, signal.SIGINT)
+    # One party is due in each second, so this holds at any speed.
+    assert report["waits"]["allMillis"]["max"] > 2500
+    assert report["errors"]["count"] == 0
+    assert server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"] == []
+
+
+@pytest.mark.parametrize("kind", ["closed-loop", "open-loop", "rush", "storm", "visits"])
+def test_a_load_that_is_interrupted_while_the_server_hangs_counts_the_unfinished_steps(server, kind):
+    small = {
+        "closed-loop": ["rooms=1", "warmupSeconds=0"],
+        "open-loop": ["rooms=1", "warmupSeconds=0", "operationsPerSecond=5"],
+        "rush": ["ordersPerSecond=0.5"],
+        "storm": ["rooms=1"],
+        "visits": ["visitsPerSecond=2"],
+    }[kind]
+    with start(server, "load", kind, "--set=measuredSeconds=3600", *(f"--set={one}" for one in small)) as tool:
+        tool.wait_until(lambda: " 5 s " in tool.log.read_text())
+        server.process.send_signal(signal.SIGSTOP)
+        tool.wait_until(lambda: "waiting for" in tool.log.read_text())
+        report = interrupt(tool, signal.SIGTERM)
+    assert report["waits"]["unfinished"] > 0
+    assert report["waits"]["allMillis"]["max"] > 1000
+
+
+def test_an_interrupted_drill_lets_its_script_end_the_fault_and_reports_no_secret(server, monkeypatch):
+    monkeypatch.setenv("DEPLOY_TOKEN", "only-for-the-script")
+    # A shell runs its trap only after the command that it waits for, so that must get the signal, too.
+    fault = "sh -c 'echo fault with $DEPLOY_TOKEN; exec sleep 3600'"
+    Path("script").write_text(f"#!/bin/sh\ntrap 'echo healed by the trap; exit' TERM\n{fault}\n")
+    Path("script").chmod(0o755)
+    command = [BUILT, "drill", "./script", *SMALL, "--prefix=d", "--orders=0.3", *ORDERS, f"--url={server.url}"]
+    with Process([*command, *REPORTS], Path("output.txt"), start_new_session=True) as tool:
+        tool.wait_until(lambda: "fault with" in tool.log.read_text())
+        report = interrupt(tool, signal.SIGTERM)
+    assert [mark["text"] for mark in report["marks"]] == ["with [redacted]", "by the trap"]
+    assert "the run was interrupted" in report["objections"]
+    assert server.ask("GET", "/v1/tenants/d-1/webhooks")["webhooks"] == []
+
+
+@pytest.mark.parametrize(
+    ("arguments", "status", "reason"),
+    [
+        (["load", "orders", "--html=missing/report.html"], 64, "cannot be written"),
+        (["load", "orders", "--json=."], 64, "cannot be written"),
+        (["load", "plan.json"], 3, "p95 cannot be met"),
+        (["drill", "--seconds=60", "--history=plan.json/history"], 64, "cannot be written"),
+        (["drill", "kill", "--adapter=kubectl"], 64, "kubectl, which is not in PATH"),
+    ],
+)
+def test_what_would_fail_in_the_end_is_refused_before_the_run(arguments, status, reason):
+    plan = {"kind": "orders", "thresholds": {"waits.allMillis.p95": {"atMost": 1}}}
+    Path("plan.json").write_text(json.dumps(plan))
+    command = [BUILT, *arguments, f"--url=ws://127.0.0.1:{free_port()}"]
+    done = subprocess.run(command, capture_output=True, text=True, env={"PATH": "."}, timeout=600, check=False)
+    assert (done.returncode, reason in done.stderr) == (status, True), done.stderr
 
 
 def test_a_party_that_outlasts_the_run_names_the_timeout(tmp_path):
     server = Server(tmp_path)
     settings = ["--set=ordersPerSecond=1", "--set=measuredSeconds=2", "--set=pauseSeconds=600"]
-    command = [os.environ["BUILT"], "load", "orders", f"--url=http://127.0.0.1:{server.port}", *settings]
+    command = [BUILT, "load", "orders", f"--url=http://127.0.0.1:{server.port}", *settings]
     try:
         done = subprocess.run(command, capture_output=True, text=True, timeout=600, check=False)
     finally:

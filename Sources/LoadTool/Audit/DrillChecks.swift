@@ -16,7 +16,7 @@ extension DrillVerdict: RunReport {
   package var successSummary: String {
     let orders = orders.map { " and \($0.shown) orders" } ?? ""
     return
-      "none of \(acknowledged) operations\(orders) was lost or doubled, and the longest stall was \(stallMillis.max) ms"
+      "none of \(acknowledged) operations\(orders) was lost or doubled, and the longest stall was \(longestStallMillis) ms"
       + (self.orders?.shedClause ?? "")
   }
 
@@ -28,9 +28,11 @@ extension DrillVerdict: RunReport {
     ]
   }
 
-  var stallSeconds: Double { stallMillis.max.rounded() / 1000 }
+  var stallSeconds: Double { longestStallMillis.rounded() / 1000 }
   var detectionText: String? { detectionMillis.max().map { "\($0) ms" } }
-  var recoveryText: String? { marks.map(\.recoverySeconds).max().map { hasNotRecovered ? "not recovered" : "\($0) s" } }
+  var recoveryText: String? { recoverySeconds.map { hasNotRecovered ? "not recovered" : "\($0) s" } }
+  /// An interruption ends the load before a recovery can be observed.
+  private var recoverySeconds: Double? { isInterrupted == true ? nil : recoveries.map(\.recoverySeconds).max() }
 
   /// A journal that cannot be read may hide any number.
   func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
@@ -55,7 +57,7 @@ extension DrillVerdict: RunReport {
     return warnings
   }
 
-  private var hasNotRecovered: Bool { marks.last?.isRecovered == false }
+  private var hasNotRecovered: Bool { recoveries.last?.isRecovered == false && isInterrupted != true }
 
   package var checks: [RunCheck] {
     limitChecks + roomChecks + runChecks + (orders?.checks ?? [RunCheck("whole orders", violations: nil)]) + [
@@ -84,20 +86,20 @@ extension DrillVerdict: RunReport {
   }
 
   var limitChecks: [RunCheck] {
-    func check<Value: Comparable>(_ name: String, _ value: Value, _ limit: Value?, unit: String = "") -> RunCheck {
+    func check<Value: Comparable>(_ name: String, _ value: Value?, _ limit: Value?, unit: String = "") -> RunCheck {
+      guard let value else { return RunCheck(name: name, outcome: .skipped, value: "not measured") }
       guard let limit else { return RunCheck(name: name, outcome: .skipped, value: "\(value)\(unit), no limit") }
       return RunCheck(
         name: name, outcome: value <= limit ? .passed : .failed, value: "\(value)\(unit), limit \(limit)\(unit)")
     }
-    var recovery = check(
-      "longest recovery", marks.map(\.recoverySeconds).max() ?? 0, limits.maxRecoverySeconds, unit: " s")
+    var recovery = check("longest recovery", recoverySeconds, limits.maxRecoverySeconds, unit: " s")
     if hasNotRecovered {
       let limit = limits.maxRecoverySeconds.map { "limit \($0) s" }
       recovery = RunCheck(
         name: recovery.name, outcome: limit == nil ? .skipped : .failed, value: "not recovered, \(limit ?? "no limit")")
     }
     return [
-      check("longest stall", stallSeconds, limits.maxStallSeconds, unit: " s"),
+      check("longest stall", operations > 0 ? stallSeconds : nil, limits.maxStallSeconds, unit: " s"),
       recovery,
       check("disconnects", closed, limits.maxDisconnects ?? (closingIsExpected ? nil : 0)),
     ]

@@ -69,7 +69,7 @@ package struct Ranked: Sendable, Equatable, Codable {
   }
 
   /// For people to read.
-  package var inMillis: String { "p50 \(p50) ms, p99 \(p99) ms, max \(max) ms" }
+  package var inMillis: String { max == 0 ? "no samples" : "p50 \(p50) ms, p99 \(p99) ms, max \(max) ms" }
 
   /// - Parameter nanoseconds: in any order. They are converted to milliseconds, rounded to a tenth.
   package init(millisOf nanoseconds: [UInt64]) {

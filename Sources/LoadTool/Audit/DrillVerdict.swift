@@ -66,7 +66,14 @@ package struct DrillVerdict: Sendable, Codable {
   package var stallMillis = Ranked()
   /// Nil if no operation was due before a fault.
   package var steadyState: SteadyState?
+  /// By the operations of the busy rooms alone.
   package var marks: [Mark] = []
+  /// The same by all steps, also those of whole orders.
+  package var recoveries: [Mark] = []
+  /// The longest stall of a busy room, or wait of a whole order's step.
+  package var longestStallMillis = 0.0
+  package var waits: WaitReport?
+  package private(set) var isInterrupted: Bool?
   package var timeline: [Moment] = []
   /// Samples of who owned the slots, as gateways saw it.
   package var ownership: [OwnershipMoment] = []
@@ -92,14 +99,17 @@ package struct DrillVerdict: Sendable, Codable {
   static let slow: UInt64 = 500_000_000
 
   /// - Parameters:
+  ///   - waits: of the busy rooms and the whole orders.
   ///   - start: when the load began.
   ///   - end: when no client waited any more.
   ///   - loadEnd: when the load ended; by default `end`.
   package init(
-    on histories: [RoomHistory], faults report: FaultReport, from start: UInt64, to end: UInt64,
-    loadEnd: UInt64? = nil, limits: DrillLimits = DrillLimits()
+    on histories: [RoomHistory], waits: WaitTally = WaitTally(), faults report: FaultReport, from start: UInt64,
+    to end: UInt64, loadEnd: UInt64? = nil, limits: DrillLimits = DrillLimits(), isInterrupted: Bool = false
   ) {
-    self.limits = limits
+    let loadEnd = loadEnd ?? end
+    (self.limits, self.isInterrupted) = (limits, isInterrupted)
+    self.waits = WaitReport(waits, of: "operations", seconds: Double(loadEnd - start) / 1e9)
     seconds = rounded(Double(end - start) / 1e9)
     rooms = histories.count
     var (latencies, stalls): ([UInt64], [UInt64]) = ([], [])
@@ -135,19 +145,32 @@ package struct DrillVerdict: Sendable, Codable {
     latencyMillis = Ranked(millisOf: latencies)
     stallMillis = Ranked(millisOf: stalls)
     timeline = moments.timeline
-    slowest.sort { $0.due < $1.due }
-    marks = report.marks.enumerated().map { index, mark in
-      Mark(mark, before: report.marks[(index + 1)...], slow: slowest, start: start, loadEnd: loadEnd ?? end)
+    longestStallMillis = waits.steps.filter { $0.key != .operation }.map(\.value.ranked.max).reduce(
+      stallMillis.max, max)
+    func marks(by slow: [DrillTimes.Operation]) -> [Mark] {
+      let slow = slow.sorted { $0.due < $1.due }
+      return report.marks.enumerated().map { index, mark in
+        Mark(mark, before: report.marks[(index + 1)...], slow: slow, start: start, loadEnd: loadEnd)
+      }
     }
+    self.marks = marks(by: slowest)
+    recoveries = marks(by: slowest + waits.slowWaits.filter { $0.due < loadEnd })
     steadyState = firstFault.flatMap { SteadyState(early, from: start, toFault: $0) }
     proofs = report.proofs
     detectionMillis = report.detections
     notes = report.notes
     closingIsExpected = report.expectsClosing
     judge(report)
-    if rejected > 0, lastStored < report.marks.last?.time ?? start {
+    if isInterrupted { interrupt() }
+    if rejected > 0, !isInterrupted, lastStored < report.marks.last?.time ?? start {
       objections.append("in the end the rules rejected all commands, so nothing shows that events are stored")
     }
+  }
+
+  /// Programs that only read `objections` must not take a partial verdict for a pass.
+  package mutating func interrupt() {
+    isInterrupted = true
+    objections.append(Self.interruption)
   }
 
   mutating func add(orders: OrderVerdict?) {
@@ -157,6 +180,7 @@ package struct DrillVerdict: Sendable, Codable {
   }
 
   package mutating func add(failedAudits: [String: String]) {
+    let failedAudits = failedAudits.mapValues(\.redacted)
     self.failedAudits = failedAudits
     objections += failedAudits.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)" }
   }
@@ -195,9 +219,10 @@ package struct DrillVerdict: Sendable, Codable {
     if case .failed(let reason) = report.ending { found.append("the script failed: \(reason)") }
     if case .unproven(let reason) = report.ending { found.append(reason) }
     if let line = report.unread.first { found.append("the script printed an invalid line: \(line)") }
-    if marks.allSatisfy(\.isHealing) { found.append("there was no fault") }
-    if proofs.isEmpty { found.append("there was no proof of the fault") }
-    faultObjections = found
+    if marks.allSatisfy(\.isHealing), isInterrupted != true { found.append("there was no fault") }
+    if proofs.isEmpty, isInterrupted != true { found.append("there was no proof of the fault") }
+    found = found.map(\.redacted)
+    faultObjections = isInterrupted == true && found.isEmpty ? nil : found
     objections += found
   }
 }

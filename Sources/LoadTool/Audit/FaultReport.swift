@@ -52,12 +52,15 @@ package struct FaultReport: Sendable, Equatable {
 
   package mutating func add(_ event: Event, at time: UInt64) {
     switch event {
-    case .fault(let text): marks.append(Mark(time: time, text: text))
-    case .healed(let text): marks.append(Mark(time: time, text: text, isHealing: true))
-    case .proof(let text): proofs.append(text)
-    case .note(let text): notes.append(text)
+    case .fault(let text): marks.append(Mark(time: time, text: text.redacted))
+    case .healed(let text): marks.append(Mark(time: time, text: text.redacted, isHealing: true))
+    case .proof(let text): proofs.append(text.redacted)
+    case .note(let text): notes.append(text.redacted)
     case .detected(let millis): detections.append(millis)
     case .expectClosed: expectsClosing = true
     }
   }
+
+  /// The last fault has landed later than its command began.
+  mutating func moveLastMark(to time: UInt64) { if !marks.isEmpty { marks[marks.count - 1].time = time } }
 }

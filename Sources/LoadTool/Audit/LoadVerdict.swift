@@ -2,7 +2,9 @@ extension LoadReport: RunReport {
   package var objections: [String] {
     var objections = orders?.objections ?? []
     if objections.isEmpty, !errors.isEmpty { objections = ["\(errors.count) errors"] }
-    if let search, search.highestRate == nil {
+    if isInterrupted == true {
+      objections.append(Self.interruption)
+    } else if let search, search.highestRate == nil {
       objections.append("no rate met the p99 limit of \(search.p99Millis) ms")
     }
     return objections
@@ -12,15 +14,7 @@ extension LoadReport: RunReport {
   }
 
   package var mainFigures: [(title: String, value: String)] {
-    let latency = scenario.parameters.mainLatency
-    let rate =
-      orders.map { ("orders per second", "\($0.shownPerSecond)") } ?? (
-        "operations per second", "\(operationsPerSecond)"
-      )
-    return [
-      rate, ("\(latency.name) p50", "\(millis(self[latency].p50Micros)) ms"),
-      ("\(latency.name) p99", "\(millis(self[latency].p99Micros)) ms"), ("errors", "\(errors.count)"),
-    ]
+    (waits?.mainFigures ?? []) + [("errors", "\(errors.count)")]
   }
 
   package var remarks: [String] {
@@ -29,14 +23,8 @@ extension LoadReport: RunReport {
   }
 
   package var successSummary: String {
-    if let orders {
-      return
-        "\(orders.shown) orders reached their desks once each, \(orders.shownPerSecond) a second, with a p99 of \(orders.finalToDeskMillis.p99) ms"
-        + orders.shedClause
-    }
-    guard operations > 0 else { return "\(seconds) s without an error" }
-    let p99 = millis(self[scenario.parameters.mainLatency].p99Micros)
-    return "\(operationsPerSecond) operations a second without an error, with a p99 of \(p99) ms"
+    if let orders { return "\(orders.shown) orders reached their desks once each" + orders.shedClause }
+    return (operations > 0 ? "\(operations) \(scenario.unit) in " : "") + "\(seconds) s without an error"
   }
 
   package var checks: [RunCheck] { thresholdChecks + (orders?.checks ?? []) }

@@ -50,6 +50,7 @@ package struct OrderAudit: Sendable {
   var notTested: [Kind] {
     Kind.allCases.filter { kind in
       switch kind {
+      case _ where isUndecided(kind): true
       case .wrong: history.records == nil && !violations.contains { $0.kind == .wrong }
       case .unbalanced: history.records == nil || !history.carts.values.contains(where: \.isBilled)
       case .wrongInvoice: history.records?.invoices.isEmpty ?? true || history.unsent.contains(.invoice)
@@ -62,7 +63,11 @@ package struct OrderAudit: Sendable {
     }
   }
 
-  private mutating func note(_ kind: Kind, _ text: String) { violations.append((kind, text)) }
+  private func isUndecided(_ kind: Kind) -> Bool {
+    history.isPartial && (kind.mayBeLate || kind == .lost && history.records == nil)
+  }
+
+  private mutating func note(_ kind: Kind, _ text: String) { if !isUndecided(kind) { violations.append((kind, text)) } }
 
   /// An event must have happened if anybody knows of it, or of a later one of the same record.
   private mutating func gatherEvents() {

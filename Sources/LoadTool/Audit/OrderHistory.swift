@@ -58,9 +58,6 @@ package struct OrderHistory: Sendable {
     }
   }
 
-  /// What a guest or the staff wait for, with its retries.
-  package enum Step: String, Sendable, CaseIterable { case enter, join, add, place, pay, serve }
-
   package typealias Arrivals = [Event: Arrival]
 
   /// A placed order, with the names of its JSON.
@@ -147,7 +144,9 @@ package struct OrderHistory: Sendable {
   package var webhooks: Arrivals?
   /// By subscriber.
   package var pushes: [String: Int] = [:]
-  package var stepDurations: [Step: [UInt64]] = [:]
+  package var stepDurations: [LoadStep: [UInt64]] = [:]
+  /// Whether the run was interrupted, so that nobody has waited for what is missing.
+  package var isPartial = false
   /// Nil if they were not read.
   package var records: Records?
   /// When parties left because an overloaded server refused their order.

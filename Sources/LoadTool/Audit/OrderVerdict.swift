@@ -37,7 +37,7 @@ package struct OrderVerdict: Sendable, Codable {
   /// From the host sending `finalize`.
   package var finalToDeskMillis = Ranked()
   package var finalToWebhookMillis = Ranked()
-  /// By the names of `OrderHistory.Step`.
+  /// By the names of `LoadStep`; from sending each step until its response.
   package var stepMillis: [String: Ranked] = [:]
   /// For merging reports: by `finalToDesk`, `finalToWebhook` and the names of the steps.
   var histograms: [String: MergeableHistogram] = [:]
@@ -81,7 +81,7 @@ package struct OrderVerdict: Sendable, Codable {
     }
     object("unfinished", Self.unfinishedTitle, count: history.unfinished.count, history.unfinished.samples)
     objections += history.errors.samples
-    if placed == 0 { objections.append("no order was placed") }
+    if placed == 0, !history.isPartial { objections.append("no order was placed") }
   }
 
   var checks: [RunCheck] {

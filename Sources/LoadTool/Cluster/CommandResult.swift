@@ -28,5 +28,5 @@ package struct CommandResult: Sendable {
   }
 
   /// For an error's message.
-  var summary: String { "\(exit): \(output.suffix(500).replacing("\n", with: " "))" }
+  var summary: String { "\(exit): \(String(output.suffix(20_000)).redacted.suffix(500).replacing("\n", with: " "))" }
 }

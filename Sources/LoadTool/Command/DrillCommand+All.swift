@@ -8,20 +8,16 @@ extension DrillCommand {
     guard history == nil, reports.baseline == nil, builtIn.member.isEmpty, !builtIn.faultsOnly else {
       throw ValidationError("--history, --baseline, --member and --faults-only need a single drill")
     }
-    for path in [html, json, reports.junit].compactMap(\.self)
-    where !FileManager.default.isWritableFile(atPath: URL(filePath: path).deletingLastPathComponent().path) {
-      throw ValidationError("\(path) cannot be written")
-    }
     var command = self
     command.builtIn.strict = true
     command.load.loadShare =
       load.loadShare ?? (load.rate == nil && load.orders == nil ? DrillLoadOptions.defaultShare : nil)
-    try await cancellingOnSignal { [command] in try await command.runSuite() }
+    try await command.runSuite()
   }
 
   private func runSuite() async throws {
     let (setup, began) = (try makeSetup(), Date())
-    let target = setup.adapter == nil ? ownClusterSummary : urls.joined(separator: ", ")
+    let target = try setup.adapter == nil ? ownClusterSummary : gateways().map(\.url).joined(separator: ", ")
     var report = DrillSuiteReport(target: target, date: began.formatted(.iso8601))
     let runners = try BuiltInDrill.allCases.map { try makeRunner(for: $0, suffix: "-\($0.rawValue)") }
     for (drill, var runner) in zip(BuiltInDrill.allCases, runners) {
@@ -35,24 +31,26 @@ extension DrillCommand {
           try await run(drill, runner, setup, into: &entry) { StatusLine.drill.show("\(name): \($0)") }
         }
       } catch _ where Task.isCancelled {
-        (entry.skipReason, report.isInterrupted) = ("interrupted", true)
+        entry.skipReason = "interrupted"
       } catch {
         guard report.drills.contains(where: { $0.verdict != nil }) else {
           StatusLine.drill.say("\(error)")
           throw ExitCode(2)
         }
-        entry.error = "\(error)"
+        entry.error = "\(error)".redacted
       }
       report.drills.append(entry)
       if !builtIn.dryRun, !Task.isCancelled { StatusLine.drill.show("\(name): \(entry.outcome)") }
     }
     if builtIn.dryRun { return }
-    report.seconds = rounded(Date().timeIntervalSince(began))
+    (report.seconds, report.isInterrupted) = (rounded(Date().timeIntervalSince(began)), Task.isCancelled)
     StatusLine.drill.clear()
     print(report.summary(pagePath: html))
-    if let html { try RunLoadCommand.write(Data(report.page.utf8), to: html) }
-    if let path = reports.junit { try RunLoadCommand.write(Data(report.junit.utf8), to: path) }
-    if let json { try RunLoadCommand.write(RunLoadCommand.encode(report), to: json) }
+    try ReportFiles.write(
+      [
+        (json, { try ReportFiles.json(report) }), (reports.junit, { Data(report.junit.utf8) }),
+        (html, { Data(report.page.utf8) }),
+      ], status: .drill)
     if !report.isPassed { throw ExitCode(1) }
   }
 

@@ -14,6 +14,9 @@ extension DrillCommand {
     guard url.isEmpty || builtIn.adapter != nil else {
       throw ValidationError("--url needs --adapter; without both, \(script ?? "") starts its own cluster")
     }
+    if !builtIn.dryRun, let program = builtIn.adapter?.missingProgram {
+      throw ValidationError("the adapter needs \(program), which is not in PATH")
+    }
     return try builtIn.setup(isLibraryProgram: load.commands != nil)
   }
 
@@ -28,14 +31,12 @@ extension DrillCommand {
       try await drill.steps(for: members(behind: runner), only: builtIn.member, setup: setup)
     }
     if builtIn.dryRun { return printPlan(steps, runner) }
-    try await cancellingOnSignal {
-      if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
-      let began = Date()
-      let result = try await RunLoadCommand.orExit("drill") {
-        try await run(drill, steps, runner, setup, log: StatusLine.drill.say)
-      }
-      try publish(result, began: began)
+    if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
+    let began = Date()
+    let result = try await RunLoadCommand.orExit("drill") {
+      try await run(drill, steps, runner, setup, log: StatusLine.drill.say)
     }
+    try publish(result, began: began)
   }
 
   /// The live members of a healthy cluster.
@@ -61,8 +62,9 @@ extension DrillCommand {
     log: @escaping @Sendable (String) -> Void
   ) async throws -> DrillRunner.Result {
     func run(_ runner: DrillRunner, _ adapter: any ClusterAdapter) async throws -> DrillRunner.Result {
-      try await runLoad(runner, log: log) {
-        try await FaultInjector(adapter: adapter, load: runner) { log("  \($0.line)") }.run(steps)
+      let injector = try await FaultInjector(adapter: adapter, load: runner) { log("  \($0.line)") }
+      return try await runLoad(runner, log: log) {
+        await injector.run(steps)
       }
     }
     if let adapter = setup.adapter { return try await run(runner, adapter) }
@@ -74,8 +76,13 @@ extension DrillCommand {
     do {
       try await cluster.start()
       var result = try await run(runner, cluster)
-      try Task.checkCancellation()
-      try await cluster.audit(into: &result.verdict)
+      do {
+        if result.verdict.isInterrupted != true { try await cluster.audit(into: &result.verdict) }
+      } catch is CancellationError {
+        result.verdict.interrupt()
+      } catch {
+        result.verdict.objections.append("the store cannot be audited: \(error)".redacted)
+      }
       outcome = .success(result)
     } catch {
       outcome = .failure(error)
@@ -108,7 +115,7 @@ extension DrillCommand {
     let rate = "\(load.loadShare == nil ? "" : "up to ")\(runner.scenario.operationsPerSecond)"
     print("load the cluster with \(rate) operations\(orders) a second")
     for step in steps {
-      for line in step.describe(with: { builtIn.adapter?.describe($0, $1) ?? LocalCluster.describe($0, $1) }) {
+      for line in step.describe(with: { builtIn.adapter?.commandLine($0, $1) ?? LocalCluster.describe($0, $1) }) {
         print(line)
       }
     }
@@ -118,7 +125,7 @@ extension DrillCommand {
     let injector = try await FaultInjector(adapter: adapter, load: runner) { event in
       do { try printNow(event.line) } catch { StatusLine.drill.say(event.line) }
     }
-    switch try await injector.run(steps).ending {
+    switch await injector.run(steps).ending {
     case .done: break
     case .skipped: throw ExitCode(FaultScript.skipped)
     case .failed(let reason), .unproven(let reason):

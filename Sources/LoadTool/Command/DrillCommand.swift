@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Load
+import Synchronization
 
 /// `stonepot drill`: runs clients that record everything while faults are made in the cluster.
 struct DrillCommand: AsyncParsableCommand {
@@ -15,8 +16,9 @@ struct DrillCommand: AsyncParsableCommand {
       Example: stonepot drill --seconds 60 --url wss://order.example.com
       Example: stonepot drill ./restart-a-node --orders 3 --api-key-file admin.token --set receiver=127.0.0.1:0
 
-      A built-in drill starts its own cluster on this machine, or acts on yours through an adapter. If it is \
-      interrupted, it ends its faults. `all` runs each one that applies, with its own limits.
+      A built-in drill starts its own cluster on this machine, or acts on yours through an adapter. `all` \
+      runs each one that applies, with its own limits. A drill that is interrupted ends its faults, or passes the signal \
+      on to its script, and writes a partial report.
 
       All clients have the same address, so your cluster's limits per address must be off: STONEPOT_ADDRESS_LIMITS=off \
       STONEPOT_ADDRESS_ROOMS=off STONEPOT_MESSAGE_RATE=off, and for whole orders STONEPOT_KEY_RATE=off.
@@ -56,12 +58,16 @@ struct DrillCommand: AsyncParsableCommand {
     completion: .file())
   var authority: String?
 
-  @Option(help: ArgumentHelp("Fail if a room responds to no operation for longer.", valueName: "seconds"))
+  @Option(
+    help: ArgumentHelp(
+      "Fail if a room responds to no operation for longer, or a step of a whole order waits longer.",
+      valueName: "seconds"))
   var maxStall: Double?
 
   @Option(
     help: ArgumentHelp(
-      "Fail if an operation is still slow this long after a fault began or ended.", valueName: "seconds"))
+      "Fail if an operation or a step of a whole order is still slow this long after a fault began or ended.",
+      valueName: "seconds"))
   var maxRecovery: Double?
 
   @Option(
@@ -85,8 +91,14 @@ struct DrillCommand: AsyncParsableCommand {
   @Option(help: "Write the verdict to this file as a page with a timeline.", completion: .file())
   var html: String?
 
+  func validate() throws { try ReportFiles.validate(json, html, reports.junit, history) }
+
   func run() async throws {
     if builtIn.list { return Self.listDrills() }
+    try await cancellingOnSignal(.drill) { try await runNamed() }
+  }
+
+  private func runNamed() async throws {
     if builtInName == "all" { return try await runAll() }
     if let drill = builtInName.flatMap(BuiltInDrill.init) { return try await runBuiltIn(drill) }
     let faults = try faults()
@@ -140,13 +152,14 @@ struct DrillCommand: AsyncParsableCommand {
     if let html { StatusLine.drill.say("writing the report to \(html)") }
     let whole = result.verdict.summary(of: name, comparison: comparison)
     reports.printSummary(of: result.verdict, whole: whole, comparison: comparison, pagePath: html)
-    try reports.writeJUnit(result.verdict, suite: "drill \(name)")
-    if let history { try write(result, to: history) }
-    if let html {
-      let page = result.verdict.page(name: name, date: began.formatted(.iso8601), comparison: comparison)
-      try RunLoadCommand.write(Data(page.utf8), to: html)
-    }
-    if let json { try RunLoadCommand.encode(result.verdict).write(to: URL(fileURLWithPath: json), options: .atomic) }
+    let (verdict, date) = (result.verdict, began.formatted(.iso8601))
+    try ReportFiles.write(
+      [
+        (json, { try ReportFiles.json(verdict) }),
+        (reports.junit, { Data(verdict.junit(suite: "drill \(name)").utf8) }),
+        (html, { Data(verdict.page(name: name, date: date, comparison: comparison).utf8) }),
+        (history, { result.histories.reduce(into: Data()) { $0 += Data($1.lines(since: result.start).utf8) } }),
+      ], status: .drill)
     if !result.verdict.isPassed { throw ExitCode(1) }
   }
 
@@ -156,11 +169,13 @@ struct DrillCommand: AsyncParsableCommand {
       guard FileManager.default.isExecutableFile(atPath: script) else {
         throw ValidationError("\(script) is neither an executable program nor a drill that --list names")
       }
-      return { try await FaultScript(path: script) { StatusLine.drill.say("  \($0)") }.run() }
+      let signal: @Sendable () -> Int32 = { receivedSignal.load(ordering: .acquiring) }
+      return { try await FaultScript(path: script, signal: signal) { StatusLine.drill.say("  \($0)") }.run() }
     case (nil, let seconds?):
       guard (1...86400).contains(seconds) else { throw ValidationError("--seconds must be 1 to 86400") }
       return {
-        try await Task.sleep(for: .seconds(seconds))
+        // An interruption ends it early.
+        try? await Task.sleep(for: .seconds(seconds))
         return FaultReport(isOthers: true)
       }
     default: throw ValidationError("give either a built-in drill, a script or --seconds")
@@ -180,9 +195,9 @@ struct DrillCommand: AsyncParsableCommand {
       maxDisconnects: maxDisconnects ?? defaults?.maxDisconnects)
   }
 
-  var urls: [String] { url.isEmpty ? [Self.defaultURL] : url }
+  private var urls: [String] { url.isEmpty ? [Self.defaultURL] : url }
 
-  private func gateways() throws -> [LoadTarget] {
+  func gateways() throws -> [LoadTarget] {
     let tokens = try tokens.maker
     return try key.targets(at: urls).map {
       var target = $0
@@ -190,14 +205,6 @@ struct DrillCommand: AsyncParsableCommand {
       target.tokens = tokens
       return load.target(at: target)
     }
-  }
-
-  private func write(_ result: DrillRunner.Result, to path: String) throws {
-    guard FileManager.default.createFile(atPath: path, contents: nil),
-      let file = FileHandle(forWritingAtPath: path)
-    else { throw CocoaError(.fileWriteUnknown) }
-    for room in result.histories { try file.write(contentsOf: Data(room.lines(since: result.start).utf8)) }
-    try file.close()
   }
 
   static func tell(second: Double, issued: Int, unanswered: Int, prefix: String = "") {

@@ -14,7 +14,8 @@ extension DrillVerdict {
     lines += samples.map { "    \($0)" }
     lines += clientRows.map { row($0.title, $0.value) }
     if let orders { lines += orders.rows.map { row($0.title, $0.value) } + orders.samples.map { "    \($0)" } }
-    for mark in marks {
+    lines += (waits?.steps ?? []).map { row("wait: \($0.title)", $0.millis.inMillis) }
+    for mark in recoveries {
       lines.append(row("\(mark.isHealing ? "healed" : "fault") at \(mark.second) s", mark.summary))
     }
     lines += proofs.map { row("proof", $0) }

@@ -27,7 +27,7 @@ struct RunLoadCommand: AsyncParsableCommand {
       Kinds of load:
         orders       whole orders, from the first guest to paid and served; it checks that each reaches the desks once
         closed-loop  each participant sends its next operation when it has received the last one
-        open-loop    operations are due at a constant rate, and latency counts from when each was due
+        open-loop    operations are due at a constant rate, however slow the server is
         idle         participants join and do nothing
         rush         orders begin at a constant rate, are filled and finalized
         storm        all clients lose their connections at once and reconnect
@@ -37,8 +37,10 @@ struct RunLoadCommand: AsyncParsableCommand {
         commands     a file's commands for a program on StonepotRooms; it checks that no event is lost or doubled
       To list the parameters of a kind, set an unknown one: --set x=1.
 
+      Each step's wait counts from when it was due until its result was seen. Ctrl-C ends a run with a partial report.
+
       Exit codes: 0 no errors, and all thresholds were met; 1 the run had errors; 2 it could not begin; 3 a threshold \
-      was missed; 64 wrong usage.
+      was missed, or cannot be met; 64 wrong usage; 128 plus the signal if it was interrupted.
       """)
 
   @Argument(help: "A scenario's file, or a kind of load.", completion: .file(extensions: ["json"]))
@@ -72,7 +74,7 @@ struct RunLoadCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "For the kind orders: find the highest rate at which the p99 from final to desk is at most this.",
+      "For the kind orders: find the highest rate at which the p99 from final to desk, and that of all waits, is at most this.",
       valueName: "milliseconds"))
   var findRate: Double?
 
@@ -85,23 +87,35 @@ struct RunLoadCommand: AsyncParsableCommand {
     let plan = try Self.plan(scenario, changes: changes, roomPrefix: RoomNames.new("load"))
     guard (1...200).contains(sources) else { throw ValidationError("sources must be 1 to 200") }
     let targets = try targets()
-
-    var report: LoadReport
+    var orders: OrderScenario?
     if let findRate {
-      guard case .orders(let orders) = plan.workload else { throw ValidationError("--find-rate needs the kind orders") }
-      guard orders.shape == .constant else { throw ValidationError("--find-rate needs the shape constant") }
-      guard (1...600_000).contains(findRate) else { throw ValidationError("--find-rate must be 1 to 600000") }
-      report = try await RateSearch.run(orders, p99Millis: findRate) { step in
-        if !quiet { FileHandle.standardError.write(Data("load: trying \(step.ordersPerSecond) orders/s\n".utf8)) }
-        return try await run(.orders(step), targets)
+      guard case .orders(let scenario) = plan.workload else {
+        throw ValidationError("--find-rate needs the kind orders")
       }
-    } else {
-      report = try await run(plan.workload, targets)
+      guard scenario.shape == .constant else { throw ValidationError("--find-rate needs the shape constant") }
+      guard (1...600_000).contains(findRate) else { throw ValidationError("--find-rate must be 1 to 600000") }
+      orders = scenario
     }
-    try report.judge(by: plan.thresholds)
-    report.deployment = await Deployment(fetchingFrom: plan.workload.usesAllGateways ? targets : targets.suffix(1))
-    let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
-    try output.publish(report, name: name, about: plan.about)
+    if let figure = try targets.last.flatMap({ try plan.impossibleThresholds(at: $0).first })?.figure {
+      StatusLine.load.say(
+        "the threshold on \(figure) cannot be met: this run has no such figure. Check its name; webhooks need a receiver, "
+          + "and the server's figures --pid")
+      throw ExitCode(3)
+    }
+
+    try await cancellingOnSignal(.load) { [orders] in
+      var report = try await Self.orExit("load") {
+        guard let orders, let findRate else { return try await run(plan.workload, targets) }
+        return try await RateSearch.run(orders, p99Millis: findRate) { step in
+          if !quiet { StatusLine.load.say("trying \(step.ordersPerSecond) orders/s") }
+          return try await run(.orders(step), targets)
+        }
+      }
+      try report.judge(by: plan.thresholds)
+      report.deployment = await Deployment(fetchingFrom: plan.workload.usesAllGateways ? targets : targets.suffix(1))
+      let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
+      try output.publish(report, name: name, about: plan.about)
+    }
   }
 
   private func run(_ workload: Workload, _ targets: [LoadTarget]) async throws -> LoadReport {
@@ -112,7 +126,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     let teller = ProgressTeller(seconds: workload.parameters.measuredSeconds)
     if !quiet { runner.progress = { teller.tell($0) } }
     defer { if !quiet { StatusLine.load.clear() } }
-    return try await Self.orExit("load") { [runner] in try await runner.run() }
+    return try await runner.run()
   }
 
   private func targets() throws -> [LoadTarget] {
@@ -158,20 +172,6 @@ struct RunLoadCommand: AsyncParsableCommand {
       try Task.checkCancellation()
       StatusLine(command: command).say("\(error)")
       throw ExitCode(2)
-    }
-  }
-
-  static func encode(_ report: some Encodable) throws -> Data {
-    let encoder = JSONEncoder()
-    encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-    return try encoder.encode(report) + Data("\n".utf8)
-  }
-
-  static func write(_ data: Data, to path: String) throws {
-    if path == "-" {
-      FileHandle.standardOutput.write(data)
-    } else {
-      try data.write(to: URL(fileURLWithPath: path), options: .atomic)
     }
   }
 }
@@ -231,7 +231,10 @@ struct RecordsKey: ParsableArguments {
     get throws {
       guard let apiKeyFile else { return nil }
       do {
-        return try String(contentsOfFile: apiKeyFile, encoding: .utf8).trimmingCharacters(in: .whitespacesAndNewlines)
+        let key = try String(contentsOfFile: apiKeyFile, encoding: .utf8).trimmingCharacters(
+          in: .whitespacesAndNewlines)
+        Secrets.add(key)
+        return key
       } catch {
         throw ValidationError("\(apiKeyFile) cannot be read: \(error.localizedDescription)")
       }
@@ -243,7 +246,7 @@ struct RecordsKey: ParsableArguments {
     let key = try text
     return try urls.map { url in
       guard var target = LoadTarget(url: url) else {
-        throw ValidationError("'\(url)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
+        throw ValidationError("'\(url.redacted)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
       }
       target.recordsKey = key
       return target
@@ -268,6 +271,7 @@ struct TokenSecret: ParsableArguments {
       } catch {
         throw ValidationError("\(tokenSecretFile) cannot be read: \(error.localizedDescription)")
       }
+      Secrets.add(secret.trimmingCharacters(in: .newlines))
       let day = 86_400.0
       return RoomTokenMaker(
         secret: secret.trimmingCharacters(in: .newlines), expiry: Int(Date().timeIntervalSince1970 + day))

@@ -12,6 +12,8 @@ struct LoadReportOptions: ParsableArguments {
 
   @OptionGroup var reports: ReportOptions
 
+  func validate() throws { try ReportFiles.validate(json, html, reports.junit) }
+
   /// - Throws: the exit code of a run that has failed.
   func publish(_ report: LoadReport, name: String, about: String) throws {
     let comparison = try reports.comparison(with: report)
@@ -19,16 +21,13 @@ struct LoadReportOptions: ParsableArguments {
       let whole = report.summary + (comparison.map { "\n\n" + $0.summary } ?? "")
       reports.printSummary(of: report, whole: whole, comparison: comparison, pagePath: html)
     }
-    try reports.writeJUnit(report, suite: "load \(name)")
-    if let json { try RunLoadCommand.write(RunLoadCommand.encode(report), to: json) }
-    if let html {
-      let page = report.page(
-        title: "Load: \(name)", about: about, date: Date(timeIntervalSince1970: report.startedAt).formatted(.iso8601),
-        comparison: comparison)
-      try RunLoadCommand.write(Data(page.utf8), to: html)
-    }
-    if !report.errors.isEmpty { throw ExitCode(1) }
+    let date = Date(timeIntervalSince1970: report.startedAt).formatted(.iso8601)
+    try ReportFiles.write(
+      [
+        (json, { try ReportFiles.json(report) }), (reports.junit, { Data(report.junit(suite: "load \(name)").utf8) }),
+        (html, { Data(report.page(title: "Load: \(name)", about: about, date: date, comparison: comparison).utf8) }),
+      ], status: .load)
+    if !report.errors.isEmpty || report.isInterrupted == true { throw ExitCode(1) }
     if !report.isPassed { throw ExitCode(3) }
   }
-
 }

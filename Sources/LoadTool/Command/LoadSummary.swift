@@ -4,6 +4,7 @@ extension LoadReport {
   /// A few lines for people to read.
   var summary: String {
     var lines = headerLines
+    lines += (waits?.steps ?? []).map { "wait: \($0.title)".padding(to: 21) + $0.millis.inMillis }
     if let setup {
       lines.append(
         "set up:   \(setup.connections) connections in \(setup.seconds) s, \(setup.connectionsPerSecond) per second"

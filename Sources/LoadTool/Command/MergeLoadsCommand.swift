@@ -8,8 +8,8 @@ struct MergeLoadsCommand: ParsableCommand {
     discussion: """
       Example: stonepot load merge driver-*.json --html report.html
 
-      Exit codes: 0 no errors, and all thresholds were met; 1 a driver had errors; 3 a threshold was missed; 64 wrong \
-      usage, or reports that cannot be merged.
+      Exit codes: 0 no errors, and all thresholds were met; 1 a driver had errors or was interrupted; 3 a threshold was \
+      missed; 64 wrong usage, or reports that cannot be merged.
       """)
 
   @Argument(help: "The JSON report of each driver.", completion: .file(extensions: ["json"]))

@@ -23,10 +23,6 @@ struct ReportOptions: ParsableArguments {
     guard isatty(STDOUT_FILENO) == 1 else { return print(whole) }
     print(report.shortSummary(pagePath: pagePath) + (comparison.map { "\n\n" + $0.summary } ?? ""))
   }
-
-  func writeJUnit(_ report: some RunReport, suite: String) throws {
-    if let junit { try RunLoadCommand.write(Data(report.junit(suite: suite).utf8), to: junit) }
-  }
 }
 
 extension LoadFigures {

@@ -1,4 +1,5 @@
 import Foundation
+import Load
 
 /// Messages and progress on standard error. On a terminal, progress is one line that is overwritten.
 struct StatusLine {
@@ -8,7 +9,7 @@ struct StatusLine {
 
   let command: String
 
-  func say(_ text: String) { write("\(command): \(text)\n") }
+  func say(_ text: String) { write("\(command): \(text.redacted)\n") }
   func show(_ progress: String) { Self.isTerminal ? write(String(progress.prefix(79))) : say(progress) }
   func clear() { write("") }
 

@@ -110,6 +110,7 @@ final class DrillClient: DialedClient {
   func operationDue(at time: UInt64) {
     history.note(.due(made), at: time)
     pending.append(Pending(number: made, due: time, after: nil))
+    worker.tally.waits.begin(.operation, due: time)
     made += 1
     if phase == .live { send(pending.count - 1) }
   }
@@ -173,15 +174,17 @@ final class DrillClient: DialedClient {
 
   private func responded(to number: Int) {
     guard let due = settle(number) else { return }
-    worker.responded(to: self, due: due)
+    worker.tally.waits.achieve()
+    worker.onResponse?(self, due)
     if number < worker.scenario.preparations(of: self.number) { room.prepare(self, done: number + 1) }
   }
 
   /// - Returns: when the operation was due; nil for a second response.
   @discardableResult
-  private func settle(_ number: Int) -> UInt64? {
+  private func settle(_ number: Int, isFinished: Bool = true) -> UInt64? {
     guard let index = pending.firstIndex(where: { $0.number == number }) else { return nil }
     defer { room.settled() }
+    worker.tally.waits.end(.operation, due: pending[index].due, isFinished: isFinished)
     return pending.remove(at: index).due
   }
 
@@ -190,7 +193,7 @@ final class DrillClient: DialedClient {
     worker.met(RateLimit(errorCode: code, hasOperation: number != nil))
     guard let number else { return isRetryable ? () : worker.failSetup("a client was refused: \(code)") }
     if isRetryable { return sendAgain(number) }
-    settle(number)
+    settle(number, isFinished: false)
     if number < worker.scenario.preparations(of: self.number) {
       worker.failed("an operation of the setup was refused: \(code)")
     }

@@ -15,6 +15,8 @@ package struct DrillRunner: Sendable {
 
   /// What a whole order costs: two processors serve about 13 a second, or else 10 000 operations.
   private static let operationsPerOrder = 800.0
+  /// After an interruption, for the last responses and again for the journals.
+  private static let grace = TimeAmount.seconds(5)
 
   package private(set) var scenario: DrillScenario
   /// Clients that lose their gateway connect to the next one.
@@ -36,7 +38,8 @@ package struct DrillRunner: Sendable {
   package static var now: UInt64 { NIODeadline.now().uptimeNanoseconds }
 
   /// - Parameter faults: makes the faults. The load begins before it is called, and ends when the cluster has recovered
-  ///   from them or that has taken too long.
+  ///   from them or that has taken too long. If the task is cancelled, it must end its faults and return; the verdict is
+  ///   then partial.
   /// - Throws: `LoadFailure` if the load could not begin.
   package func run(during faults: @Sendable () async throws -> FaultReport) async throws -> Result {
     try await withWorkers { try await run($0, $1, $2, during: faults) }
@@ -49,7 +52,7 @@ package struct DrillRunner: Sendable {
     probe.scenario.quietRooms = 0
     probe.scenario.patienceSeconds = max(scenario.patienceSeconds, 10)
     let measured = try await probe.withWorkers { worker, _, _ in
-      try await worker.eventLoop.flatSubmit { worker.value.setUp() }.get()
+      try await Self.setUp(worker)
       let rate = try await worker.eventLoop.flatSubmit { worker.value.measureCapacity() }.get()
       let limits = try await worker.eventLoop.submit { worker.value.rateLimits.sorted() }.get()
       guard limits.isEmpty else {
@@ -126,11 +129,13 @@ package struct DrillRunner: Sendable {
     during faults: @Sendable () async throws -> FaultReport
   ) async throws -> Result {
     let eventLoop = worker.eventLoop
-    try await eventLoop.flatSubmit { worker.value.setUp() }.get()
-    if let orders { try await orders.eventLoop.flatSubmit { orders.value.setUp() }.get() }
+    try await Self.setUp(worker)
+    try await Self.setUp(orders)
     let start = Self.now
-    if let orders { try await orders.eventLoop.submit { orders.value.run(LoadWindow(start: start, end: .max)) }.get() }
-    try await eventLoop.submit { worker.value.start() }.get()
+    try await Self.onBoth(worker, orders) { worker, eventLoop in
+      worker.tally.waits.keepsSlowWaits = true
+      worker.start(LoadWindow(start: start, end: .max), on: eventLoop)
+    }
     let watch = OwnershipWatch(cluster: ClusterStatusClient(gateways: dialings), start: start)
     let (report, ownership) = try await withThrowingTaskGroup(of: [OwnershipMoment].self) { group in
       group.addTask {
@@ -141,7 +146,7 @@ package struct DrillRunner: Sendable {
       group.addTask { await watch.run() }
       let report = try await faults()
       if let timeout = recoveryTimeoutSeconds(after: report) {
-        try await eventLoop.flatSubmit { worker.value.waitForNormalService(timeoutSeconds: timeout) }.get()
+        try await waitForNormalService(worker, orders, timeoutSeconds: timeout)
       }
       group.cancelAll()
       return (report, try await group.reduce([], +))
@@ -149,22 +154,69 @@ package struct DrillRunner: Sendable {
     if let orders { try await orders.eventLoop.submit { orders.value.stop() }.get() }
     try await eventLoop.submit { worker.value.stop() }.get()
     let loadEnd = Self.now
-    try await eventLoop.flatSubmit { worker.value.drain() }.get()
+    try await Self.onBoth(worker, orders) { worker, _ in worker.tally.waits.window.end = loadEnd }
+    try await eventLoop.flatSubmit { worker.value.drain() }.getUnlessCancelled(grace: Self.grace)
     let end = Self.now
-    try await eventLoop.flatSubmit { worker.value.readAll() }.get()
+    try await eventLoop.submit { worker.value.tally.waits.close(at: end) }.get()
+    // The last parties come first: reading the journals is a load of its own.
+    if let orders {
+      try await orders.eventLoop.flatSubmit { orders.value.drain() }.getUnlessCancelled(grace: Self.grace)
+    }
+    let tallies = try await Self.onBoth(worker, orders) { worker, _ in
+      worker.tally.waits.close()
+      return worker.tally.waits
+    }
+    if Task.isCancelled { try await Self.interrupt(orders) }
+    try await eventLoop.flatSubmit { worker.value.readAll() }.getUnlessCancelled(grace: Self.grace)
     let (histories, errors) = try await eventLoop.submit { (worker.value.histories, worker.value.errors) }.get()
-    var verdict = DrillVerdict(on: histories, faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits)
+    var verdict = DrillVerdict(
+      on: histories, waits: tallies.dropFirst().reduce(into: tallies[0]) { $0.add($1, withRates: false) },
+      faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits, isInterrupted: Task.isCancelled)
     verdict.rateLimits = try await eventLoop.submit { worker.value.rateLimits.sorted() }.get()
     verdict.ownership = ownership
     (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
     verdict.ordersPerSecond = self.orders?.ordersPerSecond
     verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
-    if let orders {
-      try await orders.eventLoop.flatSubmit { orders.value.drain() }.get()
-      verdict.add(orders: try await orders.eventLoop.submit { orders.value.verdict }.get())
-    }
+    if let orders { verdict.add(orders: try await orders.eventLoop.submit { orders.value.verdict }.get()) }
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)
+  }
+
+  private static func setUp(_ worker: NIOLoopBound<some LoadWorking>?) async throws {
+    guard let worker else { return }
+    try await worker.eventLoop.flatSubmit { worker.value.setUp() }.getUnlessCancelled()
+    guard Task.isCancelled else { return }
+    try await interrupt(worker)
+    throw CancellationError()
+  }
+
+  private static func interrupt(_ worker: NIOLoopBound<some LoadWorking>?) async throws {
+    guard let worker else { return }
+    try await worker.eventLoop.flatSubmit { worker.value.interrupt() ?? worker.eventLoop.makeSucceededVoidFuture() }
+      .get()
+  }
+
+  @discardableResult
+  private static func onBoth<Value: Sendable>(
+    _ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?,
+    _ body: @escaping @Sendable (any LoadWorking, any EventLoop) -> Value
+  ) async throws -> [Value] {
+    let first = try await worker.eventLoop.submit { body(worker.value, worker.eventLoop) }.get()
+    guard let orders else { return [first] }
+    return [first, try await orders.eventLoop.submit { body(orders.value, orders.eventLoop) }.get()]
+  }
+
+  /// Waits until no step was slow for as long as a recovery needs, or until the timeout or a cancellation.
+  private func waitForNormalService(
+    _ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?, timeoutSeconds: Double
+  ) async throws {
+    let start = Self.now
+    while Double(Self.now - start) / 1e9 < timeoutSeconds {
+      let lastSlow = try await Self.onBoth(worker, orders) { worker, _ in worker.tally.waits.lastSlow(at: Self.now) }
+      // Steps that were due at the end of that time must have had their chance to be slow.
+      if Self.now > lastSlow.reduce(start, max) + DrillVerdict.Mark.normalService + DrillVerdict.slow { return }
+      do { try await Task.sleep(for: .milliseconds(20)) } catch { return }
+    }
   }
 
   /// How long the load goes on after the faults, unless normal service is observed; nil if there is nothing to observe.

@@ -1,7 +1,7 @@
 import NIOCore
 
 /// All rooms and clients of a drill. All calls must be on one event loop.
-final class DrillWorker {
+final class DrillWorker: LoadWorking {
   /// Enough to keep a server busy, and few enough for any listen queue.
   private static let maxConnecting = 32
   private static let maxReading = 32
@@ -10,6 +10,7 @@ final class DrillWorker {
   let gateways: [LoadDialer]
   /// The store's history id that clients received last.
   var storeHistory: String?
+  var tally = LoadTally()
   private(set) var isClosing = false
   /// Errors other than those that the audit finds.
   private(set) var errors = LoadErrors()
@@ -23,17 +24,16 @@ final class DrillWorker {
   private let eventLoop: any EventLoop
   private var rooms: [DrillRoom] = []
   private var channels: [any Channel] = []
+  /// Only its first result counts.
   private let ready: EventLoopPromise<Void>
-  private var isReady = false
   /// Whether any server has accepted a client.
   private var hasMetServer = false
   /// Why the last client could not connect.
   private var lastFailure = "no server has answered"
-  private(set) var unprepared: Int
+  private var unprepared: Int
   private var unconnected: ArraySlice<DrillClient> = []
   private var isIssuing = false
   private var issued = 0
-  private var lastSlowResponse: UInt64 = 0
   private var unread: ArraySlice<DrillRoom> = []
   private var reading = 0
   private var lastRead: UInt64 = 0
@@ -78,10 +78,12 @@ final class DrillWorker {
   func failed(_ text: String) {
     guard !isClosing else { return }
     errors.note(text)
-    becomeReady(.failure(LoadFailure.setup(text)))
+    ready.fail(LoadFailure.setup(text))
   }
 
   // MARK: Setting up
+
+  var readiness: (ready: Int, all: Int) { (scenario.clients - unprepared, scenario.clients) }
 
   /// Connects all clients; each joins and adds an item.
   func setUp() -> EventLoopFuture<Void> {
@@ -112,31 +114,25 @@ final class DrillWorker {
   /// Does nothing once the load has begun.
   func failSetup(_ reason: String) {
     let cause = rateLimits.isEmpty ? "" : ". They have met a rate limit: \(RateLimit.remedy(for: rateLimits.sorted()))"
-    becomeReady(.failure(LoadFailure.setup(reason + cause)))
+    ready.fail(LoadFailure.setup(reason + cause))
   }
 
   func prepared() {
     unprepared -= 1
-    if unprepared == 0 { becomeReady(.success(())) }
-  }
-
-  private func becomeReady(_ result: Result<Void, any Error>) {
-    guard !isReady else { return }
-    isReady = true
-    ready.completeWith(result)
+    if unprepared == 0 { ready.succeed() }
   }
 
   // MARK: Running
 
   /// Issues operations until `stop`. It takes the rooms in turn, so that the operations of each are evenly spaced.
-  func start() {
+  func run(_ window: LoadWindow) {
     isIssuing = true
-    var schedule = OpenLoopSchedule(
-      start: NIODeadline.now().uptimeNanoseconds, rate: scenario.operationsPerSecond)
+    var schedule = OpenLoopSchedule(start: window.start, rate: scenario.operationsPerSecond)
     func issue() {
       guard isIssuing else { return }
       let now = NIODeadline.now().uptimeNanoseconds
       while let due = schedule.next(until: now) {
+        tally.waits.arrive(due: due.time, at: now)
         let room = rooms[due.number % scenario.rooms]
         room.clients[due.number / scenario.rooms % room.clients.count].operationDue(at: due.time)
         issued += 1
@@ -166,24 +162,6 @@ final class DrillWorker {
   var progress: (issued: Int, unanswered: Int) { (issued, unanswered) }
 
   private var unanswered: Int { rooms.reduce(0) { $0 + $1.clients.reduce(0) { $0 + $1.unanswered } } }
-
-  /// Waits until no operation was slow for as long as a recovery needs, or until the timeout.
-  func waitForNormalService(timeoutSeconds: Double) -> EventLoopFuture<Void> {
-    var lastSlow = DrillRunner.now
-    return eventLoop.wait(lookingEvery: .milliseconds(20), for: .ofSeconds(timeoutSeconds)) {
-      let now = DrillRunner.now
-      let oldest = self.rooms.lazy.flatMap(\.clients).compactMap(\.oldestDue).min() ?? now
-      lastSlow = max(lastSlow, self.lastSlowResponse, oldest + DrillVerdict.slow < now ? now : 0)
-      // Operations that were due at the end of that time must have had their chance to be slow.
-      return now > lastSlow + DrillVerdict.Mark.normalService + DrillVerdict.slow
-    }
-  }
-
-  func responded(to client: DrillClient, due: UInt64) {
-    onResponse?(client, due)
-    let now = DrillRunner.now
-    if due + DrillVerdict.slow < now { lastSlowResponse = now }
-  }
 
   /// Waits until all operations are answered, or until the time limit.
   func drain() -> EventLoopFuture<Void> {
@@ -240,16 +218,18 @@ final class DrillWorker {
   // MARK: Ending
 
   var histories: [RoomHistory] {
-    rooms.map {
-      RoomHistory(
-        name: $0.name, clients: $0.clients.map(\.history), outcome: $0.reader.outcome, commands: scenario.commands)
+    rooms.map { room in
+      var outcome = room.reader.outcome
+      if outcome.head == nil, outcome.complaint == nil { outcome.complaint = "the run has ended before it was read" }
+      return RoomHistory(
+        name: room.name, clients: room.clients.map(\.history), outcome: outcome, commands: scenario.commands)
     }
   }
 
   func closeAll() -> EventLoopFuture<Void> {
     isClosing = true
     isIssuing = false
-    becomeReady(.failure(LoadFailure.setup("given up")))
+    ready.fail(LoadFailure.setup("given up"))
     let allClosed = EventLoopFuture<Void>.andAllComplete(channels.closeAll(), on: eventLoop)
     allClosed.assumeIsolated().whenComplete { _ in
       for room in self.rooms { room.takeApart() }

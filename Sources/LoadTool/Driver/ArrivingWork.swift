@@ -27,13 +27,13 @@ final class ArrivingWork {
     in window: LoadWindow, perSecond rate: Double,
     warp: @escaping OpenLoopSchedule.Warp = { $0 },
     begin: @escaping (_ number: Int, _ due: UInt64) -> Void,
-    leftOut: @escaping () -> Void
+    leftOut: @escaping (_ number: Int, _ due: UInt64) -> Void
   ) {
     let schedule = OpenLoopSchedule(start: window.start, rate: rate, warp: warp)
     let isWanted = { !self.isStopped }
     schedule.run(on: eventLoop, until: window.end - 1, while: isWanted) { number, due in
       guard isWanted() else { return }
-      guard self.open < self.atOnce else { return leftOut() }
+      guard self.open < self.atOnce else { return leftOut(number, due) }
       self.open += 1
       begin(number, due)
     }.assumeIsolated().whenComplete { _ in self.hasBegunAll = true }
@@ -48,10 +48,12 @@ final class ArrivingWork {
   ///
   /// - Returns: how many pieces were not done in time. Their results are ignored from then on.
   func drained() -> EventLoopFuture<Int> {
-    eventLoop.wait(lookingEvery: .milliseconds(5), for: patience) { self.hasBegunAll && self.open == 0 }
-      .assumeIsolated().map {
-        self.isOver = true
-        return self.open
-      }.nonisolated()
+    eventLoop.wait(lookingEvery: .milliseconds(5), for: patience) {
+      (self.hasBegunAll || self.isStopped) && self.open == 0
+    }
+    .assumeIsolated().map {
+      self.isOver = true
+      return self.open
+    }.nonisolated()
   }
 }

@@ -2,7 +2,6 @@ import NIOCore
 
 /// A drill's clients and their audit as a load, without faults. All calls must be on one event loop.
 final class CommandWorker: LoadWorking {
-  var tally = LoadTally()
   private let worker: DrillWorker
   private var start: UInt64 = 0
 
@@ -10,27 +9,35 @@ final class CommandWorker: LoadWorking {
     worker = DrillWorker(scenario: DrillScenario(scenario), gateways: gateways, eventLoop: eventLoop)
   }
 
-  var readiness: (ready: Int, all: Int) { (worker.scenario.clients - worker.unprepared, worker.scenario.clients) }
+  var tally: LoadTally {
+    get { worker.tally }
+    set { worker.tally = newValue }
+  }
+
+  var readiness: (ready: Int, all: Int) { worker.readiness }
 
   func setUp() -> EventLoopFuture<Void> { worker.setUp() }
 
   func run(_ window: LoadWindow) {
     start = window.start
     worker.onResponse = { [unowned self] _, due in
-      tally.record(.response, nanoseconds: DrillRunner.now - due, isMain: true)
-      if window.contains(DrillRunner.now) { tally.operations += 1 }
+      worker.tally.record(.response, nanoseconds: DrillRunner.now - due, isMain: true)
+      if window.contains(DrillRunner.now) { worker.tally.operations += 1 }
     }
     worker.onEvent = { [unowned self] bytes in
       guard window.contains(DrillRunner.now) else { return }
-      tally.deliveries += 1
-      tally.deliveredBytes += bytes
+      worker.tally.deliveries += 1
+      worker.tally.deliveredBytes += bytes
     }
-    worker.start()
+    worker.run(window)
   }
 
   func drain() -> EventLoopFuture<Void> {
     worker.stop()
-    return worker.drain().assumeIsolated().flatMap { self.worker.readAll() }.map { [self] in
+    return worker.drain().assumeIsolated().flatMap { [self] in
+      tally.waits.close()
+      return worker.readAll()
+    }.map { [self] in
       let verdict = DrillVerdict(
         on: worker.histories, faults: FaultReport(isOthers: true), from: start, to: DrillRunner.now,
         limits: DrillLimits(maxDisconnects: 0))

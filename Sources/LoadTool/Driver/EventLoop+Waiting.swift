@@ -2,10 +2,12 @@ import NIOCore
 
 extension EventLoop {
   /// Calls `body` at this interval until it returns false. Call it on the event loop only.
-  func repeatedly(every interval: TimeAmount, _ body: @escaping () -> Bool) {
+  ///
+  /// - Parameter promise: fails if the event loop shuts down before that.
+  func repeatedly(every interval: TimeAmount, promise: EventLoopPromise<Void>? = nil, _ body: @escaping () -> Bool) {
     assumeIsolated().scheduleTask(in: interval) {
-      if body() { self.repeatedly(every: interval, body) }
-    }
+      if body() { self.repeatedly(every: interval, promise: promise, body) }
+    }.futureResult.cascadeFailure(to: promise)
   }
 
   /// Checks a condition at an interval, the first time at once. Call it on the event loop only.
@@ -22,8 +24,21 @@ extension EventLoop {
       done.succeed()
       return false
     }
-    if look() { repeatedly(every: interval, look) }
+    if look() { repeatedly(every: interval, promise: done, look) }
     return done.futureResult
+  }
+}
+
+extension EventLoopFuture<Void> {
+  /// Unlike `get`, it returns once the task has been cancelled for `grace`. The work itself goes on.
+  func getUnlessCancelled(grace: TimeAmount = .zero) async throws {
+    let promise = eventLoop.makePromise(of: Void.self)
+    cascade(to: promise)
+    try await withTaskCancellationHandler {
+      try await promise.futureResult.get()
+    } onCancel: {
+      eventLoop.scheduleTask(in: grace) { promise.succeed() }
+    }
   }
 }
 

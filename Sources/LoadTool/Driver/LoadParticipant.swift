@@ -50,6 +50,7 @@ final class LoadParticipant: LoadClient {
 
   /// Sends an operation, or queues it if too many are in flight.
   func operationDue(at time: UInt64) {
+    worker.tally.waits.begin(.operation, due: time)
     if inFlight >= worker.scenario.operationsInFlight {
       overdue.append(time)
     } else {
@@ -60,12 +61,13 @@ final class LoadParticipant: LoadClient {
   private func begin(at time: UInt64) {
     guard phase == .operating, let frame = operation?.next(number: times.count) else { return }
     times.began(at: time)
+    worker.tally.waits.offer(due: time)
     handler?.send(frame)
   }
 
   private func ownOperationDone(at now: UInt64) {
     switch worker.scenario.kind {
-    case .closedLoop: if now < worker.window.end { begin(at: now) }
+    case .closedLoop: if now < worker.window.end { operationDue(at: now) }
     case .openLoop: if let due = overdue.popFirst() { begin(at: due) }
     case .idle: break
     }

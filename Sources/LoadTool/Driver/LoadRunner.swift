@@ -23,8 +23,8 @@ package enum LoadProgress: Sendable {
   /// How many of the connections or records to set up are ready.
   case settingUp(ready: Int, of: Int)
   case warmingUp
-  /// The second that has just ended, from 1.
-  case measured(second: Int, LoadReport.Second)
+  /// The second that has just ended, from 1, and the longest wait that has not ended.
+  case measured(second: Int, LoadReport.Second, pendingMicros: Double)
   case draining
 }
 
@@ -38,13 +38,25 @@ protocol LoadWorking: AnyObject, SendableMetatype {
   func run(_ window: LoadWindow)
   /// Waits for outstanding responses. Missing ones are counted as errors.
   func drain() -> EventLoopFuture<Void>
+  /// Ends an unfinished `setUp` or `drain` that `closeAll` would not end.
+  func interrupt() -> EventLoopFuture<Void>?
   func closeAll() -> EventLoopFuture<Void>
-  /// What has become of whole orders, after `drain`.
+  /// What has become of whole orders, after `drain` or `interrupt`.
   var verdict: OrderVerdict? { get }
 }
 
 extension LoadWorking {
   var verdict: OrderVerdict? { nil }
+
+  func interrupt() -> EventLoopFuture<Void>? { nil }
+
+  /// Runs the load, and measures its waits and the lag of its event loop.
+  func start(_ window: LoadWindow, on eventLoop: any EventLoop) {
+    tally.waits.window = window
+    _ = tally.waits.tick()
+    eventLoop.repeatedly(every: .nanoseconds(Int64(WaitTally.tickNanoseconds))) { self.tally.waits.tick() }
+    run(window)
+  }
 }
 
 /// The measured time, in nanoseconds of the machine's uptime.
@@ -71,7 +83,8 @@ package struct LoadRunner: Sendable {
 
   /// Sets up, warms up, measures, waits for outstanding responses, and disconnects.
   ///
-  /// It takes at most a few seconds longer than the times in the scenario.
+  /// It takes at most a few seconds longer than the times in the scenario. If the task is cancelled after the setup, it
+  /// returns a partial report.
   ///
   /// - Throws: `LoadFailure` if the run could not begin. Errors of a run that began are in the report.
   package func run() async throws -> LoadReport {
@@ -147,26 +160,34 @@ private struct Measuring<Worker: LoadWorking> {
   let connections: Int?
 
   private var target: LoadTarget { runner.target }
-  private var seconds: Double { runner.workload.parameters.measuredSeconds }
 
   func report() async throws -> LoadReport {
     let before = try target.usage()
     let setup = try await setUp(before: before)
     let start = NIODeadline.now().uptimeNanoseconds + UInt64(warmup * 1e9)
+    var seconds = runner.workload.parameters.measuredSeconds
     let window = LoadWindow(start: start, end: start + UInt64(seconds * 1e9))
-    try await onAll { worker in
-      worker.run(window)
-      return nil
+    for worker in workers {
+      try await worker.eventLoop.submit { worker.value.start(window, on: worker.eventLoop) }.get()
     }
     if warmup > 0 { runner.progress?(.warmingUp) }
-    try await sleep(until: window.start)
+    await sleep(until: window.start)
     let startedAt = Date().timeIntervalSince1970
-    let (serverAtStart, driverAtStart) = (try target.usage(), ownCPUSeconds())
+    let (serverAtStart, driverAtStart) = (try? target.usage(), ownCPUSeconds())
     _ = try await takeSecond()
     let timeline = try await gather(window)
     let (serverAtEnd, driverAtEnd) = (try? target.usage(), ownCPUSeconds())
-    runner.progress?(.draining)
-    try await onAll { $0.drain() }
+    if Task.isCancelled {
+      seconds = min(seconds, (Double(max(DrillRunner.now, start) - start) / 1e6).rounded() / 1000)
+    } else {
+      runner.progress?(.draining)
+      try await onAll(unlessCancelled: true) { $0.drain() }
+    }
+    let isInterrupted = Task.isCancelled
+    try await onAll {
+      $0.tally.waits.close()
+      return isInterrupted ? $0.interrupt() : nil
+    }
 
     var tally = LoadTally()
     for worker in workers { tally.add(try await worker.eventLoop.submit { worker.value.tally }.get()) }
@@ -184,19 +205,14 @@ private struct Measuring<Worker: LoadWorking> {
         residentAfterKB: serverAtEnd.residentKB, bytesPerConnection: rounded(grown),
         perOperation: serverAtEnd.counts(since: serverAtStart, per: tally.operations))
     }
-    let main = runner.workload.parameters.mainLatency
     let driverSeconds = driverAtEnd - driverAtStart
-    return LoadReport(
-      scenario: runner.workload, target: target, machine: .current(), setup: setup, seconds: seconds,
-      operations: tally.operations, operationsPerSecond: rounded(Double(tally.operations) / seconds),
-      deliveries: tally.deliveries, deliveriesPerSecond: rounded(Double(tally.deliveries) / seconds),
-      bytesPerDelivery: rounded(ratio(tally.deliveredBytes, Double(tally.deliveries))), latencies: tally.summaries,
-      percentiles: tally[main].map(LoadReport.Percentile.curve) ?? [], timeline: timeline, server: server,
-      driver: LoadReport.Driver(
-        cpuSeconds: driverSeconds, cpuMicrosPerOperation: rounded(ratio(driverSeconds * 1e6, Double(tally.operations))),
-        busyFraction: (driverSeconds / seconds / Double(workers.count) * 1000).rounded() / 1000),
-      errors: tally.errors, judgements: [], orders: orders, startedAt: startedAt,
-      histograms: tally.histogramsByName.mapValues(MergeableHistogram.init))
+    let driver = LoadReport.Driver(
+      cpuSeconds: driverSeconds, cpuMicrosPerOperation: rounded(ratio(driverSeconds * 1e6, Double(tally.operations))),
+      busyFraction: (ratio(driverSeconds, seconds) / Double(workers.count) * 1000).rounded() / 1000)
+    var report = LoadReport(of: tally, runner.workload, at: target, seconds: seconds, driver: driver)
+    (report.setup, report.timeline, report.server, report.orders) = (setup, timeline, server, orders)
+    (report.startedAt, report.isInterrupted) = (startedAt, isInterrupted)
+    return report
   }
 
   private func setUp(before: ProcFile.Usage?) async throws -> LoadReport.Setup? {
@@ -208,8 +224,12 @@ private struct Measuring<Worker: LoadWorking> {
           try await tellReadiness()
         }
       }
-      try await onAll { $0.setUp() }
+      try await onAll(unlessCancelled: true) { $0.setUp() }
       group.cancelAll()
+    }
+    if Task.isCancelled {
+      try await onAll { $0.interrupt() }
+      throw CancellationError()
     }
     guard let connections else { return nil }
     let seconds = Double((NIODeadline.now() - start).nanoseconds) / 1e9
@@ -238,12 +258,14 @@ private struct Measuring<Worker: LoadWorking> {
       let next = window.start + UInt64(timeline.count + 1) * 1_000_000_000
       // An incomplete last second does not count.
       guard next <= window.end else { break }
-      try await sleep(until: next)
-      let second = LoadReport.Second(try await takeSecond())
+      await sleep(until: next)
+      if Task.isCancelled { break }
+      let taken = try await takeSecond()
+      let second = LoadReport.Second(taken)
       timeline.append(second)
-      runner.progress?(.measured(second: timeline.count, second))
+      runner.progress?(.measured(second: timeline.count, second, pendingMicros: Double(taken.longestPending) / 1000))
     }
-    try await sleep(until: window.end)
+    await sleep(until: window.end)
     return timeline
   }
 
@@ -253,16 +275,18 @@ private struct Measuring<Worker: LoadWorking> {
     return second
   }
 
-  func onAll(_ body: @escaping @Sendable (Worker) -> EventLoopFuture<Void>?) async throws {
+  func onAll(unlessCancelled: Bool = false, _ body: @escaping @Sendable (Worker) -> EventLoopFuture<Void>?) async throws
+  {
     let done = workers.map { worker in
       worker.eventLoop.flatSubmit { body(worker.value) ?? worker.eventLoop.makeSucceededVoidFuture() }
     }
-    for future in done { try await future.get() }
+    for future in done { try await unlessCancelled ? future.getUnlessCancelled() : future.get() }
   }
 
-  private func sleep(until time: UInt64) async throws {
+  /// Returns early if the task is cancelled.
+  private func sleep(until time: UInt64) async {
     let now = NIODeadline.now().uptimeNanoseconds
-    if time > now { try await Task.sleep(nanoseconds: time - now) }
+    if time > now { try? await Task.sleep(nanoseconds: time - now) }
   }
 }
 

@@ -7,6 +7,7 @@ package struct LoadTally: Sendable {
   package var deliveries = 0
   package var deliveredBytes = 0
   package var errors = LoadErrors()
+  var waits = WaitTally()
   private var second = LoadSecond()
 
   package init() {}
@@ -26,6 +27,7 @@ package struct LoadTally: Sendable {
     var taken = second
     taken.operations = operations - second.operations
     taken.errors = errors.count - second.errors
+    taken.longestPending = waits.longestPending(at: DrillRunner.now)
     second.latency.reset()
     // The baseline for the next second.
     second.operations = operations
@@ -42,12 +44,13 @@ package struct LoadTally: Sendable {
     deliveries += other.deliveries
     deliveredBytes += other.deliveredBytes
     errors.add(other.errors)
+    waits.add(other.waits)
   }
 
-  /// Nanoseconds, with three significant digits by default, up to ten minutes.
+  /// Nanoseconds, with three significant digits by default, up to two days.
   static func histogram(_ digits: SignificantDigits = .three) -> Histogram<UInt64> {
     Histogram(
-      lowestDiscernibleValue: 1000, highestTrackableValue: 600_000_000_000, numberOfSignificantValueDigits: digits)
+      lowestDiscernibleValue: 1000, highestTrackableValue: 172_800_000_000_000, numberOfSignificantValueDigits: digits)
   }
 }
 
@@ -55,11 +58,13 @@ package struct LoadTally: Sendable {
 struct LoadSecond: Sendable {
   var operations = 0
   var errors = 0
+  var longestPending: UInt64 = 0
   var latency = LoadTally.histogram(.two)
 
   mutating func add(_ other: LoadSecond) {
     operations += other.operations
     errors += other.errors
+    longestPending = max(longestPending, other.longestPending)
     latency.add(other.latency)
   }
 }

@@ -19,6 +19,7 @@ final class LoadWorker: LoadWorking {
   private var rooms: [LoadRoom] = []
   private let dialer: LoadDialer
   private var channels: [any Channel] = []
+  /// Only its first result counts.
   private let ready: EventLoopPromise<Void>
   /// The clients that are still to connect, in this order.
   private var unconnected: ArraySlice<any LoadClient> = []
@@ -26,7 +27,6 @@ final class LoadWorker: LoadWorking {
   private var readyRooms = 0
   /// For open loops: whether each operation that was due in the window has been sent.
   private var hasBegunAll = true
-  private var isReady = false
 
   init(
     scenario: LoadScenario, dialing: LoadDialing, rooms numbers: [Int], eventLoop: any EventLoop
@@ -45,11 +45,11 @@ final class LoadWorker: LoadWorking {
   /// Connects all clients and fills the rooms.
   func setUp() -> EventLoopFuture<Void> {
     unconnected = ArraySlice(rooms.flatMap(\.participants) as [any LoadClient])
-    if unconnected.isEmpty { becomeReady(.success(())) }
+    if unconnected.isEmpty { ready.succeed() }
     let expiry = eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(Int64(scenario.setupTimeoutSeconds * 1000)))
     {
       let message = "only \(self.readyRooms) of \(self.rooms.count) rooms were ready in time"
-      self.becomeReady(.failure(LoadFailure.setup(message)))
+      self.ready.fail(LoadFailure.setup(message))
     }
     ready.futureResult.assumeIsolated().whenComplete { _ in expiry.cancel() }
     connectMore()
@@ -89,19 +89,13 @@ final class LoadWorker: LoadWorking {
 
   func roomReady() {
     readyRooms += 1
-    if readyRooms == rooms.count { becomeReady(.success(())) }
-  }
-
-  private func becomeReady(_ result: Result<Void, any Error>) {
-    guard !isReady else { return }
-    isReady = true
-    ready.completeWith(result)
+    if readyRooms == rooms.count { ready.succeed() }
   }
 
   func failed(_ text: String) {
     guard !isClosing else { return }
     tally.errors.note(text)
-    becomeReady(.failure(LoadFailure.setup(text)))
+    ready.fail(LoadFailure.setup(text))
   }
 
   // MARK: Running
@@ -123,6 +117,7 @@ final class LoadWorker: LoadWorking {
         ? (0..<scenario.participantsPerRoom).flatMap { index in rooms.map { $0.participants[index] } } : participants
       OpenLoopSchedule(start: NIODeadline.now().uptimeNanoseconds, rate: share)
         .run(on: eventLoop, until: window.end, isPunctual: scenario.spread) { number, due in
+          self.tally.waits.arrive(due: due, isSent: false)
           senders[number % senders.count].operationDue(at: due)
         }.assumeIsolated().whenComplete { _ in self.hasBegunAll = true }
     case .idle: break
@@ -132,6 +127,10 @@ final class LoadWorker: LoadWorking {
   /// Counts a broadcast. For latency, the operation must have begun in the window. For throughput, the broadcast must
   /// have been received in it.
   func delivered(size: Int, isOwn: Bool, began: UInt64, now: UInt64) {
+    if isOwn {
+      tally.waits.end(.operation, due: began, at: now)
+      tally.waits.achieve(at: now)
+    }
     if window.contains(now) {
       tally.deliveries += 1
       tally.deliveredBytes += size
@@ -150,7 +149,7 @@ final class LoadWorker: LoadWorking {
     let start = NIODeadline.now()
     var lastProgress = start
     var lastMissing = missing
-    eventLoop.repeatedly(every: .milliseconds(10)) {
+    eventLoop.repeatedly(every: .milliseconds(10), promise: drained) {
       let missing = self.missing
       if missing != lastMissing {
         lastMissing = missing
@@ -180,7 +179,7 @@ final class LoadWorker: LoadWorking {
 
   func closeAll() -> EventLoopFuture<Void> {
     isClosing = true
-    becomeReady(.failure(LoadFailure.setup("given up")))
+    ready.fail(LoadFailure.setup("given up"))
     let allClosed = EventLoopFuture<Void>.andAllComplete(channels.closeAll(), on: eventLoop)
     allClosed.assumeIsolated().whenComplete { _ in self.rooms = [] }
     return allClosed
@@ -234,7 +233,7 @@ package struct OpenLoopSchedule: Sendable {
       while let due = schedule.next(until: min(now, end)) { begin(due.number, due.time) }
       guard now < end, isWanted() else { return done.succeed() }
       let next = isPunctual ? .uptimeNanoseconds(min(schedule.due, end)) : NIODeadline.now() + .milliseconds(1)
-      eventLoop.assumeIsolated().scheduleTask(deadline: next) { beginDue() }
+      eventLoop.assumeIsolated().scheduleTask(deadline: next) { beginDue() }.futureResult.cascadeFailure(to: done)
     }
     beginDue()
     return done.futureResult

@@ -134,6 +134,7 @@ final class RequestSender {
       let isOpen = { !self.isClosing }
       OpenLoopSchedule(start: NIODeadline.now().uptimeNanoseconds, rate: pace.perSecond)
         .run(on: eventLoop, until: window.end, while: isOpen) { number, due in
+          self.tally.waits.arrive(due: due, isSent: false)
           self.send(next, on: self.connections[number % self.connections.count], due: due)
         }.assumeIsolated().whenComplete { _ in self.hasSentAll = true }
     } else {
@@ -146,13 +147,18 @@ final class RequestSender {
   private func send(_ next: @escaping () -> LoadRequest, on connection: HTTP2ClientHandler, due: UInt64) {
     let request = next()
     sent += 1
+    tally.waits.offer(due: due)
+    tally.waits.begin(.request, due: due)
     connection.send(request.request) { result in
       self.answered += 1
       let now = NIODeadline.now().uptimeNanoseconds
-      if let complaint = Self.complaint(result, request) {
+      let complaint = Self.complaint(result, request)
+      self.tally.waits.end(.request, due: due, at: now, isFinished: complaint == nil)
+      if let complaint {
         if !self.isClosing { self.tally.errors.note(complaint) }
         return
       }
+      self.tally.waits.achieve(at: now)
       if self.window.contains(now), case .success(let response) = result {
         self.tally.operations += 1
         self.tally.deliveries += 1

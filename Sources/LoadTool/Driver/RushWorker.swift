@@ -25,10 +25,13 @@ final class RushWorker: LoadWorking {
 
   func run(_ window: LoadWindow) {
     arriving.arrive(in: window, perSecond: scenario.ordersPerSecond) { number, due in
+      self.tally.waits.arrive(due: due)
+      self.tally.waits.begin(.order, due: due)
       let order = RushOrder(number, due: due, worker: self)
       self.orders[number] = order
       order.begin()
-    } leftOut: {
+    } leftOut: { _, due in
+      self.tally.waits.arrive(due: due, isSent: false)
       self.tally.errors.note("\(self.scenario.ordersAtOnce) orders were in progress; another one was skipped")
     }
   }
@@ -40,6 +43,7 @@ final class RushWorker: LoadWorking {
   }
 
   func closeAll() -> EventLoopFuture<Void> {
+    arriving.stop()
     for order in orders.values { order.end() }
     orders = [:]
     return eventLoop.makeSucceededVoidFuture()
@@ -56,6 +60,8 @@ final class RushWorker: LoadWorking {
     ended(order)
     guard !arriving.isOver else { return }
     tally.operations += 1
+    tally.waits.end(.order, due: order.due)
+    tally.waits.achieve()
     tally.record(.order, nanoseconds: NIODeadline.now().uptimeNanoseconds - order.due, isMain: true)
     arriving.done()
   }
@@ -64,6 +70,7 @@ final class RushWorker: LoadWorking {
     ended(order)
     guard !arriving.isOver else { return }
     tally.errors.note(text)
+    tally.waits.end(.order, due: order.due, isFinished: false)
     arriving.done()
   }
 

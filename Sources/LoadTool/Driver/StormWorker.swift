@@ -14,7 +14,8 @@ final class StormWorker: LoadWorking {
   private let ready: EventLoopPromise<Void>
   private var isReady = false
   private var present = 0
-  private var window = LoadWindow(start: .max, end: .max)
+  /// When the last storm was due.
+  private var due: UInt64 = 0
   private var isClosing = false
   var tally = LoadTally()
 
@@ -54,21 +55,21 @@ final class StormWorker: LoadWorking {
   }
 
   func run(_ window: LoadWindow) {
-    self.window = window
-    strike()
+    _ = OpenLoopSchedule(start: window.start, rate: 1 / scenario.secondsApart)
+      .run(on: eventLoop, until: window.end - 1, isPunctual: true) { _, due in self.strike(due: due) }
   }
 
-  /// Starts one storm after the other, until the end of the window.
-  private func strike() {
-    let now = NIODeadline.now().uptimeNanoseconds
-    guard now < window.end, !isClosing else { return }
-    if present == clients.count {
-      present = 0
-      for client in clients { client.loseConnection(at: now) }
-      waiting = clients[...]
-      connectMore()
+  private func strike(due: UInt64) {
+    let (now, isComplete) = (NIODeadline.now().uptimeNanoseconds, present == clients.count)
+    tally.waits.arrive(clients.count, due: due, isSent: isComplete)
+    guard isComplete, !isClosing else { return }
+    (self.due, present) = (due, 0)
+    for client in clients {
+      tally.waits.begin(.reconnect, due: due)
+      client.loseConnection(at: now)
     }
-    eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(Int64(scenario.secondsApart * 1000))) { self.strike() }
+    waiting = clients[...]
+    connectMore()
   }
 
   func drain() -> EventLoopFuture<Void> {
@@ -101,6 +102,8 @@ final class StormWorker: LoadWorking {
     present += 1
     connecting -= 1
     tally.operations += 1
+    tally.waits.end(.reconnect, due: due)
+    tally.waits.achieve()
     tally.record(.comeBack, nanoseconds: nanoseconds, isMain: true)
     connectMore()
   }

@@ -24,8 +24,11 @@ final class VisitWorker: LoadWorking {
 
   func run(_ window: LoadWindow) {
     arriving.arrive(in: window, perSecond: scenario.visitsPerSecond) { number, due in
+      self.tally.waits.arrive(due: due)
+      self.tally.waits.begin(.visit, due: due)
       self.dialer.connect(Visitor(worker: self, due: due), to: self.scenario.room(ofVisit: number)) { _ in }
-    } leftOut: {
+    } leftOut: { _, due in
+      self.tally.waits.arrive(due: due, isSent: false)
       self.tally.errors.note("\(Self.atOnce) visits were in progress; another one was skipped")
     }
   }
@@ -36,11 +39,16 @@ final class VisitWorker: LoadWorking {
     }.nonisolated()
   }
 
-  func closeAll() -> EventLoopFuture<Void> { eventLoop.makeSucceededVoidFuture() }
+  func closeAll() -> EventLoopFuture<Void> {
+    arriving.stop()
+    return eventLoop.makeSucceededVoidFuture()
+  }
 
   fileprivate func synced(_ visitor: Visitor, upgraded: UInt64, size: Int) {
     guard !arriving.isOver else { return }
     let now = NIODeadline.now().uptimeNanoseconds
+    tally.waits.end(.visit, due: visitor.due, at: now)
+    tally.waits.achieve(at: now)
     tally.operations += 1
     tally.deliveries += 1
     tally.deliveredBytes += size
@@ -49,9 +57,10 @@ final class VisitWorker: LoadWorking {
     arriving.done()
   }
 
-  fileprivate func failed(_ text: String) {
+  fileprivate func failed(_ visitor: Visitor, _ text: String) {
     guard !arriving.isOver else { return }
     tally.errors.note(text)
+    tally.waits.end(.visit, due: visitor.due, isFinished: false)
     arriving.done()
   }
 }
@@ -96,7 +105,7 @@ private final class Visitor: DialedClient {
   private func fail(_ text: @autoclosure () -> String) {
     if case .done = phase { return }
     phase = .done
-    worker.failed(text())
+    worker.failed(self, text())
     hangUp()
   }
 

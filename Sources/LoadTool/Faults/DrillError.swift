@@ -2,7 +2,7 @@
 package struct DrillError: Error, Equatable, CustomStringConvertible {
   package let description: String
 
-  package init(_ description: String) { self.description = description }
+  package init(_ description: String) { self.description = description.redacted }
 
-  init(untrue claim: String) { description = "it is not true that \(claim)" }
+  init(untrue claim: String) { self.init("it is not true that \(claim)") }
 }

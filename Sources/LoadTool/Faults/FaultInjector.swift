@@ -7,6 +7,8 @@ package actor FaultInjector {
   private var report = FaultReport()
   /// What ends the present faults.
   private var undos: [DrillStep.TimedAction] = []
+  /// When the last command returned.
+  private var lastActionAt: UInt64 = 0
 
   /// - Parameter load: what runs meanwhile.
   package init(
@@ -18,21 +20,22 @@ package actor FaultInjector {
   }
 
   /// After a failure or cancellation it ends its faults.
-  package func run(_ steps: [DrillStep]) async throws -> FaultReport {
+  package func run(_ steps: [DrillStep]) async -> FaultReport {
     do {
       try await proofs.readBaselines(of: steps)
       try await execute(steps)
     } catch {
-      report.ending = .unproven("\(error)")
+      if !Task.isCancelled { report.ending = .unproven("\(error)") }
       for undo in undos {
         do {
           try await perform(undo.action, undo.member)
           record(.healed("\(undo.member.name) is \(undo.action == .start ? "started" : "back")"))
         } catch {
-          record(.note("the fault of \(undo.member.name) may still last: \(error)"))
+          let text = "the fault of \(undo.member.name) may still last: \(error)"
+          record(.note(text))
+          if report.ending == .done { report.ending = .unproven(text) }
         }
       }
-      try Task.checkCancellation()
     }
     return report
   }
@@ -76,6 +79,7 @@ package actor FaultInjector {
       undos.append(.init(action: undo, member: member))
     }
     try await adapter.perform(action, member)
+    lastActionAt = DrillRunner.now
     undos.removeAll { $0 == .init(action: action, member: member) }
   }
 
@@ -86,16 +90,20 @@ package actor FaultInjector {
     if member.kind == .gateway { record(.expectClosed) }
     record(.fault("\(action) of \(member.name)"))
     let start = DrillRunner.now
-    // The command may return long after its signal.
+    // The command may return long before or after its signal.
     async let ending = cluster.waitForEnd(of: current, every: .milliseconds(action == .kill ? 10 : 500))
     try await perform(action, member)
-    let (detectedAt, wasGraceful) = try await ending
+    let (detectedAt, heardAt, wasGraceful) = try await ending
     if action == .kill, wasGraceful {
       throw DrillError(
         "\(member.name) was not killed: it has handed its work over, as after SIGTERM (\(adapter.describe(action, member)))"
       )
     }
-    if action == .kill { record(.detected(millis: Int(detectedAt - start) / 1_000_000)) }
+    if action == .kill {
+      let landedAt = max(start, heardAt)
+      report.moveLastMark(to: landedAt)
+      record(.detected(millis: Int(detectedAt - landedAt) / 1_000_000))
+    }
     let rooms = current.figures.map { $0.rooms > 0 ? ", which had \($0.rooms) rooms," : "" } ?? ""
     record(.proof("\(member.name)\(rooms) is no longer a member (\(adapter.describe(action, member)))"))
   }
@@ -135,7 +143,11 @@ package actor FaultInjector {
     case .takeover(let node):
       let (start, claim) = (DrillRunner.now, "the other nodes have taken the slots of \(node.name)")
       do {
-        record(.detected(millis: Int(try await cluster.waitForTakeover(from: node.name) - start) / 1_000_000))
+        let detectedAt = try await cluster.waitForTakeover(from: node.name)
+        // A freeze, a cut or a delay has landed when its command returns.
+        let landedAt = (start...detectedAt).contains(lastActionAt) ? lastActionAt : start
+        report.moveLastMark(to: landedAt)
+        record(.detected(millis: Int(detectedAt - landedAt) / 1_000_000))
       } catch is CancellationError {
         throw DrillError(untrue: claim)
       }

@@ -1,5 +1,6 @@
 import Foundation
 import Processes
+import Synchronization
 
 /// The program that makes the faults of a drill and reports them on its standard output.
 package struct FaultScript: Sendable {
@@ -7,25 +8,43 @@ package struct FaultScript: Sendable {
   package static let skipped: Int32 = 77
 
   private let path: String
+  private let signal: @Sendable () -> Int32
   private let log: @Sendable (String) -> Void
 
-  /// - Parameter log: called with each line.
-  package init(path: String, log: @escaping @Sendable (String) -> Void) {
-    self.path = path
-    self.log = log
+  /// - Parameters:
+  ///   - signal: the one that has interrupted the drill.
+  ///   - log: called with each line.
+  package init(path: String, signal: @escaping @Sendable () -> Int32, log: @escaping @Sendable (String) -> Void) {
+    (self.path, self.signal, self.log) = (path, signal, log)
   }
 
-  /// Returns when the script has ended.
+  /// Returns when the script has ended. If the task is cancelled, the script gets the signal, and must end its faults.
   package func run() async throws -> FaultReport {
+    // With a terminal it may ask for a password, and gets Ctrl-C itself. A second signal could end its cleanup.
+    let hasTerminal = FileHandle(forReadingAtPath: "/dev/tty") != nil
     let pipe = Pipe()
     let process = try Subprocess(
-      [path.contains("/") ? path : "./\(path)"], output: pipe.fileHandleForWriting.fileDescriptor, isDetached: false)
+      [path.contains("/") ? path : "./\(path)"], output: pipe.fileHandleForWriting.fileDescriptor,
+      isDetached: !hasTerminal)
     try pipe.fileHandleForWriting.close()
-    var report = await withCheckedContinuation { continuation in
-      Thread.detachNewThread {
-        continuation.resume(returning: readLines(from: pipe.fileHandleForReading.fileDescriptor))
+    let output = Output()
+    Thread.detachNewThread { readLines(from: pipe.fileHandleForReading, into: output) }
+    do {
+      while !output.isComplete.load(ordering: .acquiring) || process.exit == nil {
+        try await Task.sleep(for: .milliseconds(10))
       }
+    } catch {
+      if !Self.isFromTerminal(signal()) { process.send(signal()) }
+      try await process.wait(killingAfter: CommandResult.defaultTimeout)
+      // For its last lines. A process that it has started may keep the pipe open.
+      try await Task { try await Task.sleep(for: .milliseconds(100)) }.value
+      var report = output.report.withLock { $0 }
+      if report.marks.last?.isHealing == false {
+        report.ending = .unproven("the script has not reported the end of its fault, which may still last")
+      }
+      return report
     }
+    var report = output.report.withLock { $0 }
     switch try await process.wait() {
     case .code(0): break
     case .code(Self.skipped): report.ending = .skipped
@@ -34,12 +53,22 @@ package struct FaultScript: Sendable {
     return report
   }
 
-  private func readLines(from output: Int32) -> FaultReport {
-    var report = FaultReport()
+  private static func isFromTerminal(_ signal: Int32) -> Bool {
+    guard signal != SIGTERM, let terminal = FileHandle(forReadingAtPath: "/dev/tty") else { return false }
+    return withExtendedLifetime(terminal) { tcgetpgrp(terminal.fileDescriptor) == getpgrp() }
+  }
+
+  private final class Output: Sendable {
+    let report = Mutex(FaultReport())
+    let isComplete = Atomic(false)
+  }
+
+  private func readLines(from pipe: FileHandle, into output: Output) {
+    defer { output.isComplete.store(true, ordering: .releasing) }
     var unread: [UInt8] = []
     var buffer = [UInt8](repeating: 0, count: 4096)
     while true {
-      let count = read(output, &buffer, buffer.count)
+      let count = read(pipe.fileDescriptor, &buffer, buffer.count)
       if count < 0, errno == EINTR { continue }
       guard count > 0 else { break }
       let now = DrillRunner.now
@@ -47,11 +76,10 @@ package struct FaultScript: Sendable {
       while let end = unread.firstIndex(of: UInt8(ascii: "\n")) {
         let line = String(decoding: unread[..<end], as: UTF8.self)
         unread.removeSubrange(...end)
-        report.read(line, at: now)
+        output.report.withLock { $0.read(line, at: now) }
         log(line)
       }
     }
-    return report
   }
 }
 

@@ -27,6 +27,11 @@ extension LoadReport {
     orders?.shownPerSecond = shown
     orders?.eventsPerSecond = events
     (operationsPerSecond, deliveriesPerSecond) = (rate(\.operationsPerSecond), rate(\.deliveriesPerSecond))
+    let target = waits?.targetPerSecond == nil ? nil : rate(\.waits?.targetPerSecond)
+    let (offered, achieved) = (rate(\.waits?.offeredPerSecond), rate(\.waits?.achievedPerSecond))
+    waits?.targetPerSecond = target
+    waits?.offeredPerSecond = offered
+    waits?.achievedPerSecond = achieved
     bytesPerDelivery = rounded(
       ratio(reports.reduce(0) { $0 + $1.bytesPerDelivery * Double($1.deliveries) }, Double(deliveries)))
     latencies = histograms.mapValues { Latency(nanoseconds: $0.hdrHistogram) }
@@ -43,14 +48,26 @@ extension LoadReport {
     errors.add(other.errors)
     judgements += other.judgements
     if other.driver.busyFraction > driver.busyFraction { driver = other.driver }
-    for (index, second) in zip(Int(delay.rounded())..., other.timeline) {
-      while timeline.count <= index { timeline.append(Second(LoadSecond())) }
-      for count in [\Second.operations, \.errors] { timeline[index][keyPath: count] += second[keyPath: count] }
-      for latency in [\Second.p50Micros, \.p99Micros, \.maxMicros] {
-        timeline[index][keyPath: latency] = max(timeline[index][keyPath: latency], second[keyPath: latency])
-      }
-    }
+    timeline.merge(
+      other.timeline, from: Int(delay.rounded()), adding: [\.operations, \.errors],
+      slowest: [\.p50Micros, \.p99Micros, \.maxMicros]
+    ) { _ in Second(LoadSecond()) }
+    if other.isInterrupted == true { isInterrupted = true }
+    if let more = other.waits { waits?.add(more, delaySeconds: Int(delay.rounded())) } else { waits = nil }
     if let more = other.orders { orders?.add(more, delaySeconds: Int(delay.rounded())) }
+  }
+}
+
+extension WaitReport {
+  fileprivate mutating func add(_ other: WaitReport, delaySeconds: Int) {
+    add(other.histograms)
+    unfinished += other.unfinished
+    generatorLagMillis = max(generatorLagMillis, other.generatorLagMillis)
+    bottleneck = bottleneck ?? other.bottleneck
+    timeline.merge(
+      other.timeline, from: delaySeconds, adding: [\.target, \.offered, \.achieved],
+      slowest: [\.p50Millis, \.p99Millis, \.maxMillis]
+    ) { _ in Second() }
   }
 }
 
@@ -78,13 +95,28 @@ extension OrderVerdict {
     histograms.merge(other.histograms, uniquingKeysWith: +)
     finalToDeskMillis = histograms["finalToDesk"]?.ranked ?? Ranked()
     finalToWebhookMillis = histograms["finalToWebhook"]?.ranked ?? Ranked()
-    for step in OrderHistory.Step.allCases { stepMillis[step.rawValue] = histograms[step.rawValue]?.ranked }
+    for step in LoadStep.allCases { stepMillis[step.rawValue] = histograms[step.rawValue]?.ranked }
 
-    for (index, moment) in zip(delaySeconds..., other.timeline) {
-      while timeline.count <= index { timeline.append(Moment(second: Double(timeline.count))) }
-      for count in [\Moment.final, \.shown, \.shed] { timeline[index][keyPath: count] += moment[keyPath: count] }
-      timeline[index].p50Millis = max(timeline[index].p50Millis, moment.p50Millis)
-      timeline[index].maxMillis = max(timeline[index].maxMillis, moment.maxMillis)
+    timeline.merge(
+      other.timeline, from: delaySeconds, adding: [\.final, \.shown, \.shed], slowest: [\.p50Millis, \.maxMillis]
+    ) {
+      Moment(second: Double($0))
+    }
+  }
+}
+
+extension Array {
+  /// Merges a timeline that begins `first` seconds later.
+  fileprivate mutating func merge(
+    _ other: Self, from first: Int, adding counts: [WritableKeyPath<Element, Int>],
+    slowest latencies: [WritableKeyPath<Element, Double>], blank: (_ second: Int) -> Element
+  ) {
+    for (index, second) in zip(first..., other) {
+      while count <= index { append(blank(count)) }
+      for path in counts { self[index][keyPath: path] += second[keyPath: path] }
+      for path in latencies {
+        self[index][keyPath: path] = Swift.max(self[index][keyPath: path], second[keyPath: path])
+      }
     }
   }
 }

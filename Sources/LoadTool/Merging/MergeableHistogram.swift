@@ -6,25 +6,31 @@ import Histogram
 struct MergeableHistogram: Sendable {
   /// By microseconds.
   private var counts: [UInt64: UInt64] = [:]
+  /// Exact, unless the histogram was decoded.
+  private var maxMicros: UInt64 = 0
 
-  init(nanoseconds: [UInt64]) {
-    for value in nanoseconds { record(nanoseconds: value, count: 1) }
+  init(nanoseconds: [UInt64] = []) {
+    for value in nanoseconds { record(nanoseconds: value) }
   }
 
   init(_ histogram: Histogram<UInt64>) {
     for bucket in histogram.recordedValues() { record(nanoseconds: bucket.value, count: bucket.count) }
   }
 
+  var count: UInt64 { counts.values.reduce(0, +) }
+
   /// Keeps the seven highest bits.
-  private mutating func record(nanoseconds: UInt64, count: UInt64) {
+  mutating func record(nanoseconds: UInt64, count: UInt64 = 1) {
     let micros = nanoseconds / 1000
     let width: UInt64 = 1 << max(0, micros.bitWidth - micros.leadingZeroBitCount - 7)
     counts[micros / width * width + width / 2, default: 0] += count
+    maxMicros = max(maxMicros, micros)
   }
 
   static func + (left: Self, right: Self) -> Self {
     var sum = left
     sum.counts.merge(right.counts, uniquingKeysWith: +)
+    sum.maxMicros = max(left.maxMicros, right.maxMicros)
     return sum
   }
 
@@ -34,10 +40,18 @@ struct MergeableHistogram: Sendable {
   }
 
   var ranked: Ranked {
-    let latency = LoadReport.Latency(nanoseconds: hdrHistogram)
-    return Ranked(
-      p50: rounded(latency.p50Micros / 1000), p99: rounded(latency.p99Micros / 1000),
-      max: rounded(latency.maxMicros / 1000))
+    let (buckets, count) = (counts.sorted(by: <), count)
+    func millis(atPercent percent: UInt64) -> Double {
+      var sum: UInt64 = 0
+      let bucket = buckets.first {
+        sum += $0.value
+        return sum * 100 >= count * percent
+      }
+      return rounded(Double(min(bucket?.key ?? 0, maxMicros)) / 1000)
+    }
+    // A max of 0 means that there are no samples.
+    let longest = count == 0 ? 0 : max(0.1, rounded(Double(maxMicros) / 1000))
+    return Ranked(p50: millis(atPercent: 50), p99: millis(atPercent: 99), max: longest)
   }
 }
 
@@ -50,7 +64,7 @@ extension MergeableHistogram: Codable {
       else {
         throw DecodingError.dataCorruptedError(in: container, debugDescription: "not MICROSECONDS:COUNT")
       }
-      counts[micros] = count
+      (counts[micros], maxMicros) = (count, max(maxMicros, micros))
     }
   }
 

@@ -62,6 +62,8 @@ final class OrderBoard {
   private(set) var lastPushAt: UInt64 = 0
   private var news: [String: News] = [:]
   private var waiting: [String: (isEnough: (News) -> Bool, promise: EventLoopPromise<News>)] = [:]
+  /// By room. `due` is nil while the kitchen waits for the money.
+  private var deskWaits: [String: (due: UInt64?, thinkTime: UInt64)] = [:]
   private var roomsOfOrders: [String: String] = [:]
   private var isClosed = false
   private let decoder = JSONDecoder()
@@ -93,6 +95,7 @@ final class OrderBoard {
     var known = news[arrival.room] ?? News()
     known.hasStarted = true
     if name.kind == .bill, event.data.isPlaced == false, event.data.sittingId == nil {
+      if known.billToPayFirst == nil { endDeskWait(of: arrival.room) }
       known.billToPayFirst = name.subject
     }
     if name.isPlacing {
@@ -100,6 +103,8 @@ final class OrderBoard {
       roomsOfOrders[name.subject] = arrival.room
       let isLast = known.desks.insert(desk).inserted && known.desks.count == history.desks[restaurant].count
       if isLast, let finalizedAt = cart.finalizedAt {
+        endDeskWait(of: arrival.room)
+        tally.waits.achieve(thinkTime: deskWaits.removeValue(forKey: arrival.room)?.thinkTime ?? 0)
         if window.contains(arrival.time) { tally.operations += 1 }
         tally.record(.finalToDesk, nanoseconds: arrival.time - finalizedAt, isMain: true)
       }
@@ -108,6 +113,18 @@ final class OrderBoard {
     if waiting[arrival.room]?.isEnough(known) == true {
       waiting.removeValue(forKey: arrival.room)?.promise.succeed(known)
     }
+  }
+
+  /// Begins the wait for all desks of a room's restaurant, unless they have its order.
+  func beginDeskWait(of room: String, due: UInt64, thinkTime: UInt64) {
+    guard news[room]?.order == nil || deskWaits[room] != nil else { return }
+    endDeskWait(of: room)
+    deskWaits[room] = (due, thinkTime)
+    tally.waits.begin(.desk, due: due)
+  }
+
+  private func endDeskWait(of room: String) {
+    if let due = deskWaits[room]?.due.take() { tally.waits.end(.desk, due: due) }
   }
 
   func receiverGot(webhook json: [UInt8]) {

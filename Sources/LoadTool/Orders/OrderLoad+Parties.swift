@@ -3,19 +3,27 @@ import NIOCore
 
 /// A party's visit, with what staff do for it. Staff act when a desk has heard of the order, and nobody polls.
 extension OrderLoad {
-  private struct Party {
+  private final class Party {
     let number: Int
     let place: Int
     let restaurant: Restaurant
     /// The secrets of its guests' browsers; the host's first.
     let browsers: [String]
+    /// When its next step is due: at the last one's result, or a pause later.
+    var due: UInt64
+    /// The sum of its pauses.
+    var thinkTime: UInt64 = 0
+
+    init(_ number: Int, place: Int, restaurant: Restaurant, guests: Int, due: UInt64) {
+      (self.number, self.place, self.restaurant, self.due) = (number, place, restaurant, due)
+      browsers = (0..<guests).map { _ in UUID().uuidString.replacing("-", with: "") }
+    }
   }
 
-  private func party(_ number: Int) throws -> Party {
+  private func party(_ number: Int, due: UInt64 = DrillRunner.now) throws -> Party {
     let place = number % max(restaurants.count, 1)
     guard let restaurant = restaurants[place] else { throw OrderFailure.gaveUp("a restaurant that is not set up") }
-    let browsers = (0..<scenario.participantsPerOrder).map { _ in UUID().uuidString.replacing("-", with: "") }
-    return Party(number: number, place: place, restaurant: restaurant, browsers: browsers)
+    return Party(number, place: place, restaurant: restaurant, guests: scenario.participantsPerOrder, due: due)
   }
 
   func fillFirst(party number: Int) async throws {
@@ -23,10 +31,10 @@ extension OrderLoad {
     board.ready += 1
   }
 
-  func serve(party number: Int) async {
+  func serve(party number: Int, due: UInt64) async {
     defer { leave(number) }
     do {
-      let party = try party(number)
+      let party = try party(number, due: due)
       if scenario.fillsFirst {
         if guests[number] != nil { _ = try await place(party) }
       } else if scenario.isAtTable(party: number) {
@@ -37,6 +45,7 @@ extension OrderLoad {
     } catch OrderFailure.shed {
       board.history.shedAt.append(DrillRunner.now)
     } catch OrderFailure.gaveUp(let step) where ofParties.isClosed {
+      if board.history.isPartial { return }
       board.history.unfinished.note("timed out after patienceSeconds=\(scenario.patienceSeconds), at \(step)")
     } catch {
       board.history.unfinished.note("\(error)")
@@ -52,18 +61,31 @@ extension OrderLoad {
   }
 
   @discardableResult
-  private func timed<Value: Sendable>(_ step: OrderHistory.Step, _ begin: () throws -> EventLoopFuture<Value>)
+  private func timed<Value: Sendable>(_ step: LoadStep, _ party: Party, _ begin: () throws -> EventLoopFuture<Value>)
     async throws -> Value
   {
-    let start = DrillRunner.now
-    let value = try await begin().get()
-    board.history.stepDurations[step, default: []].append(DrillRunner.now - start)
-    return value
+    let (start, due) = (DrillRunner.now, party.due)
+    var isFinished = true
+    board.tally.waits.begin(step, due: due)
+    defer {
+      party.due = DrillRunner.now
+      board.tally.waits.end(step, due: due, at: party.due, isFinished: isFinished)
+    }
+    do {
+      let value = try await begin().get()
+      board.history.stepDurations[step, default: []].append(DrillRunner.now - start)
+      return value
+    } catch {
+      if case OrderFailure.gaveUp = error { isFinished = false }
+      throw error
+    }
   }
 
-  private func think() async throws {
+  private func think(_ party: Party) async throws {
+    let nanoseconds = UInt64(scenario.pauseSeconds * 1e9)
+    (party.due, party.thinkTime) = (party.due + nanoseconds, party.thinkTime + nanoseconds)
     // In pieces, so that a long pause does not delay the end of the run.
-    let end = NIODeadline.now() + .ofSeconds(scenario.pauseSeconds)
+    let end = NIODeadline.uptimeNanoseconds(party.due)
     while .now() < end, !ofParties.isClosed { try await pause(min(end - .now(), .seconds(1))) }
   }
 
@@ -73,7 +95,8 @@ extension OrderLoad {
   private func table(for party: Party) async throws -> String {
     let path = party.restaurant.path
     let asked = try request("PUT", "\(path)/tables/\(scenario.roomPrefix)-\(party.number)")
-    let invitation: GuestSeat.Invitation = try await send(asked, for: party, via: party.number).get().decoded()
+    let invitation: GuestSeat.Invitation = try await timed(.table, party) { send(asked, for: party, via: party.number) }
+      .decoded()
     leftovers.insert("\(path)/invitations/\(invitation.id)")
     return invitation.code
   }
@@ -96,12 +119,12 @@ extension OrderLoad {
         try await pay(cart, for: [room], by: payers(of: party), party)
       }
       for (step, status) in ["confirmed", "preparing", "ready", "delivered"].enumerated() {
-        try await think()
+        try await think(party)
         let asked = try request("PUT", "\(party.restaurant.path)/orders/\(id)/status", ["status": status])
-        try await timed(.serve) { send(asked, for: party, via: party.number + step) }
+        try await timed(.serve, party) { send(asked, for: party, via: party.number + step) }
       }
       board.history.carts[room]?.isServed = true
-      for guest in told { try await guest.get() }
+      try await timed(.progress, party) { EventLoopFuture.andAllSucceed(told, on: board.eventLoop) }
     }
     for (id, sitting) in sittings { try await pay(id, for: sitting.rooms, by: sitting.payers.sorted(), party) }
   }
@@ -112,21 +135,21 @@ extension OrderLoad {
     let host = try await enter(party, as: 0, code.map { ["code": $0] } ?? ["tenantId": tenant])
     let room = host.seat.sessionId
     board.history.carts[room] = OrderHistory.Cart(restaurant: party.place, isBilled: party.restaurant.takesPayments)
-    try await timed(.join) { host.perform("join", #"{"tenantId":"\#(tenant)","circleId":"\#(room)"}"#) }
+    try await timed(.join, party) { host.perform("join", #"{"tenantId":"\#(tenant)","circleId":"\#(room)"}"#) }
     var all = [host]
     for index in party.browsers.indices.dropFirst() {
       let guest = try await enter(party, as: index, ["code": code ?? host.seat.invitation?.code ?? ""])
       guard guest.seat.sessionId == room else {
         throw OrderFailure.gaveUp("room \(room), whose code has led to \(guest.seat.sessionId)")
       }
-      try await timed(.join) { guest.perform("join", "{}") }
+      try await timed(.join, party) { guest.perform("join", "{}") }
       all.append(guest)
     }
     for (index, guest) in all.enumerated() {
       if scenario.pushes { try await subscribe(guest, of: party) }
       for dish in 0..<scenario.itemsPerParticipant {
-        try await think()
-        try await add(party.number + index * scenario.itemsPerParticipant + dish, of: party.restaurant.menu, guest)
+        try await think(party)
+        try await add(party.number + index * scenario.itemsPerParticipant + dish, of: party, guest)
         board.history.carts[room]?.dishes += 1
       }
     }
@@ -136,7 +159,7 @@ extension OrderLoad {
     let body = way.merging(["guest": party.browsers[index]]) { $1 }
     let gateway = party.number / restaurants.count + party.place + index
     let tenant = party.restaurant.tenant
-    let seat: GuestSeat = try await timed(.enter) {
+    let seat: GuestSeat = try await timed(.enter, party) {
       try ofParties.send(
         WebRequest("POST", "/v1/guests", bearer: nil, json: body), via: gateway, affinity: tenant,
         until: .distantFuture,
@@ -157,17 +180,19 @@ extension OrderLoad {
     let (room, subscriber) = (guest.seat.sessionId, receiver.subscribe())
     let body = Subscription(
       endpoint: subscriber.endpoint, keys: receiver.pushKeys, participantId: guest.seat.participantId)
-    _ = try await send(
-      WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body), for: party, via: guest.gateway
-    ).get()
+    let asked = try WebRequest("PUT", "/v1/rooms/\(room)/notices", bearer: guest.token, json: body)
+    try await timed(.subscribe, party) { send(asked, for: party, via: guest.gateway) }
     board.history.carts[room]?.subscribers.append(subscriber.name)
   }
 
   /// If the dish has sold out during the run, the guest takes the next one.
-  private func add(_ choice: Int, of menu: OrderMenu, _ guest: OrderGuest) async throws {
+  private func add(_ choice: Int, of party: Party, _ guest: OrderGuest) async throws {
+    let menu = party.restaurant.menu
     for step in menu.items.indices {
       do {
-        return try await timed(.add) { guest.perform("add_item", menu.items[(choice + step) % menu.items.count]) }
+        return try await timed(.add, party) {
+          guest.perform("add_item", menu.items[(choice + step) % menu.items.count])
+        }
       } catch let failure as OrderFailure where failure.code == "dish_unavailable" && step + 1 < menu.items.count {
         board.retried("operation dish_unavailable")
       }
@@ -183,13 +208,17 @@ extension OrderLoad {
     guard let host = guests[party.number]?.first else { throw OrderFailure.gaveUp("a party without a host") }
     let room = host.seat.sessionId
     board.history.carts[room]?.finalizedAt = DrillRunner.now
-    try await timed(.place) { host.perform("finalize", "{}") }
+    board.beginDeskWait(of: room, due: party.due, thinkTime: party.thinkTime)
+    try await timed(.place, party) { host.perform("finalize", "{}") }
     board.history.carts[room]?.isFinal = true
     let told = scenario.fillsFirst ? [] : (guests[party.number] ?? []).map { $0.waitForFood() }
     var news = try await board.news(of: room) { $0.order != nil || $0.billToPayFirst != nil }.get()
+    party.due = DrillRunner.now
     if news.order == nil, let bill = news.billToPayFirst {
       try await pay(bill, for: [room], by: payers(of: party), party)
+      board.beginDeskWait(of: room, due: party.due, thinkTime: party.thinkTime)
       news = try await board.news(of: room) { $0.order != nil }.get()
+      party.due = DrillRunner.now
     }
     guard let order = news.order else { throw OrderFailure.gaveUp("the order of room \(room)") }
     return (room, order, told)
@@ -201,12 +230,12 @@ extension OrderLoad {
 
   private func pay(_ bill: String, for rooms: [String], by payers: [String], _ party: Party) async throws {
     for (index, payer) in payers.enumerated() {
-      try await think()
+      try await think(party)
       var asked = try request(
         "POST", "\(party.restaurant.path)/bills/\(bill)/payments", ["participantId": payer, "method": "cash"])
       asked.headers.append(("idempotency-key", payer))
       do {
-        try await timed(.pay) { send(asked, for: party, via: party.number + index) }
+        try await timed(.pay, party) { send(asked, for: party, via: party.number + index) }
       } catch let failure as OrderFailure where failure.code == "nothing_owed" {
         // Their dishes were free. The audit checks that the bill is paid all the same.
       }

@@ -20,6 +20,8 @@ actor OrderLoad {
   private static let cartsAtOnce = 64
   /// Pushes have no numbers. They count as complete when none has come for this long.
   private static let pushSilence: UInt64 = 1_500_000_000
+  /// For deleting the leftovers of a run that is interrupted.
+  private static let cleanupTimeout = TimeAmount.seconds(10)
 
   let scenario: OrderScenario
   private let bound: NIOLoopBound<OrderBoard>
@@ -52,7 +54,8 @@ actor OrderLoad {
   /// A request of the setup or the audit.
   @discardableResult
   func ask(_ request: WebRequest) async throws -> WebResponse {
-    try await ofStaff.send(request, via: 0, until: .now() + patience).get()
+    guard !board.history.isPartial || request.method == "DELETE" else { throw CancellationError() }
+    return try await ofStaff.send(request, via: 0, until: .now() + patience).get()
   }
 
   func request(_ method: String, _ path: String, _ json: (any Encodable)? = nil) throws -> WebRequest {
@@ -79,7 +82,7 @@ actor OrderLoad {
   private func wait(lookingEvery interval: TimeAmount, until isSo: () -> Bool) async throws -> Bool {
     let deadline = NIODeadline.now() + patience
     while !isSo() {
-      guard .now() < deadline else { return false }
+      guard .now() < deadline, !board.history.isPartial else { return false }
       try await pause(interval)
     }
     return true
@@ -162,13 +165,21 @@ actor OrderLoad {
     for guest in guests.values.joined() { guest.leave() }
   }
 
+  /// No more requests begin, except those that clean up.
+  func interrupt() {
+    board.history.isPartial = true
+    dismissParties()
+    let staff = ofStaff
+    board.eventLoop.assumeIsolated().scheduleTask(in: Self.cleanupTimeout) { _ = staff.closeAll() }
+  }
+
   /// Completes the history after the last party.
   func conclude() async throws {
     if scenario.checksRecords {
       do {
         board.history.records = try await readRecords()
       } catch {
-        board.history.errors.note("the records cannot be read: \(error)")
+        if !board.history.isPartial { board.history.errors.note("the records cannot be read: \(error)") }
       }
     }
     try await wait(lookingEvery: .milliseconds(250)) {
@@ -179,13 +190,15 @@ actor OrderLoad {
   }
 
   private func deleteLeftovers() async {
-    let paths = Array(leftovers)
-    leftovers = []
+    // Webhooks first: they cause requests for as long as they are left.
+    let paths = leftovers.sorted { $0.contains("/webhooks/") && !$1.contains("/webhooks/") }
     do {
       try await each(paths.count) { try await self.delete(paths[$0]) }
     } catch {
-      board.history.errors.note("a webhook or a table of the run is left: \(error)")
+      let left = paths.filter(leftovers.contains).abridged.joined(separator: ", ")
+      board.history.errors.note("a webhook or a table of the run is left (\(left)): \(error)")
     }
+    leftovers = []
   }
 
   private func delete(_ path: String) async throws {
@@ -194,6 +207,7 @@ actor OrderLoad {
     } catch let failure as OrderFailure where failure.code == "webhook_not_found" {
       // An earlier attempt has deleted it.
     }
+    leftovers.remove(path)
   }
 
   func close() async throws {

@@ -47,14 +47,18 @@ package final class Subprocess: Sendable {
     posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO)
     addClosing(&actions, from: 3)
 
-    // Signals may be blocked in our threads. The child must receive them.
+    // Signals may be blocked in our threads, or ignored. The child must receive them.
     var attributes = posix_spawnattr_t()
     posix_spawnattr_init(&attributes)
     defer { posix_spawnattr_destroy(&attributes) }
     var none = sigset_t()
     sigemptyset(&none)
     posix_spawnattr_setsigmask(&attributes, &none)
-    posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | (isDetached ? Self.newSession : 0)))
+    var defaults = none
+    for signal in [SIGPIPE, SIGINT] { sigaddset(&defaults, signal) }
+    posix_spawnattr_setsigdefault(&attributes, &defaults)
+    posix_spawnattr_setflags(
+      &attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | (isDetached ? Self.newSession : 0)))
 
     let (arguments, variables) = (command.map { strdup($0) }, environment.map { strdup("\($0)=\($1)") })
     defer { for text in arguments + variables { free(text) } }

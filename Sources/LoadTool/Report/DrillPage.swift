@@ -22,16 +22,22 @@ extension DrillVerdict {
   func addDetails(to page: inout HTMLPage) {
     page.paragraph("\(rooms) rooms, \(clients) clients, \(seconds) s; \(loadSummary)")
     page.table(limitChecks + checks.filter { $0.outcome == .failed && !limitChecks.contains($0) })
-    page.list(marks.map { "At \($0.second) s: \($0.summary)" })
+    page.list(recoveries.map { "At \($0.second) s: \($0.summary)" })
     for plot in plots { page.plot(plot) }
+
+    page.heading("Waits")
+    let rooms = [
+      ("operation, before the first fault", steadyState?.latencyMillis), ("each room's longest stall", stallMillis),
+    ]
+    page.table(
+      percentiles: (waits?.steps ?? []) + (orders?.webhookRow ?? []) + rooms.map { ($0, nil, $1 ?? Ranked()) })
 
     page.heading("Operations in rooms")
     page.table([], rows)
-    let steady = steadyState.map { [("latency before the first fault", $0.latencyMillis)] } ?? []
-    page.table(percentiles: [("latency", latencyMillis)] + steady + [("each room's longest stall", stallMillis)])
     page.table(roomChecks + runChecks + [auditCheck])
     if !samples.isEmpty { page.list(samples) }
-    orders?.add(to: &page, marks: faults)
+    orders?.add(to: &page)
+    if let orders, !orders.timeline.isEmpty { page.plot(orders.plot(marks: faults)) }
 
     if !(proofs + notes).isEmpty {
       page.heading("Proofs and notes")
@@ -75,25 +81,13 @@ extension DrillVerdict {
   private var faults: [LinePlot.Mark] { marks.map { LinePlot.Mark(x: $0.second, text: $0.text, isEnd: $0.isHealing) } }
 
   private var plots: [LinePlot] {
-    func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
-      // The last half second is incomplete.
-      LinePlot.Line(name: name, points: timeline.dropLast().map { ($0.second, value($0)) })
-    }
-    var plots = [
-      LinePlot(
-        title: "Operations acknowledged", xTitle: "second", yTitle: "per second",
-        lines: [line("acknowledged") { $0.acknowledgedPerSecond }, line("offered") { _ in operationsPerSecond }],
-        marks: faults),
-      LinePlot(
-        title: "Latency", xTitle: "second in which operations were due", yTitle: "ms", yScale: .logarithmic,
-        lines: [line("p50") { $0.p50Millis }, line("p99") { $0.p99Millis }, line("max") { $0.maxMillis }],
-        marks: faults),
-    ]
+    var plots = waits?.plots(seconds: seconds, marks: faults) ?? []
     if timeline.contains(where: { $0.errorsPerSecond > 0 }) {
       plots.append(
         LinePlot(
           title: "Errors: refused operations, and closed or failed connections", xTitle: "second", yTitle: "per second",
-          lines: [line("errors") { $0.errorsPerSecond }], marks: faults))
+          lines: [LinePlot.Line(name: "errors", points: timeline.map { ($0.second, $0.errorsPerSecond) })],
+          marks: faults))
     }
     if !ownership.isEmpty {
       let names = Set(ownership.flatMap(\.slots.keys)).sorted { $0 > $1 }

@@ -10,8 +10,11 @@ package struct DrillSuiteReport: Encodable, Sendable {
 
     package init(_ drill: BuiltInDrill) { (name, fault) = (drill.rawValue, drill.summary) }
 
-    package var objections: [String] { (verdict?.objections ?? []) + [error].compactMap(\.self) }
-    package var outcome: String { skipReason != nil ? "skipped" : objections.isEmpty ? "passed" : "FAILED" }
+    package var objections: [String] { (verdict?.findings ?? []) + [error].compactMap(\.self) }
+    package var outcome: String {
+      skipReason != nil
+        ? "skipped" : !objections.isEmpty ? "FAILED" : verdict?.isPassed == false ? "interrupted" : "passed"
+    }
 
     fileprivate var figures: [String] {
       guard let verdict else { return ["–", "–", "–", "–", outcome] }
@@ -57,6 +60,7 @@ package struct DrillSuiteReport: Encodable, Sendable {
   private var findings: [String] {
     failed.map { "\($0.name): \($0.objections.abridged.joined(separator: "; "))." }
       + drills.flatMap { drill in (drill.verdict?.warnings ?? []).map { "\(drill.name): \($0)" } }
+      + drills.compactMap { drill in drill.verdict?.waits?.shortfall.map { "\(drill.name): \($0)." } }
       + (verdicts.contains { $0.deployment?.hasDebugBuild == true } ? [Deployment.debugWarning] : [])
   }
 
@@ -85,8 +89,9 @@ package struct DrillSuiteReport: Encodable, Sendable {
     for finding in findings { page.paragraph(finding, isWarning: true) }
     for skip in skips { page.paragraph(skip) }
     page.paragraph(
-      "Detection: until the cluster had noticed the fault. Longest stall: the longest time in which a room responded to nobody. "
-        + "Recovery: until no operation took over half a second. Lost: confirmed operations and orders that are missing."
+      "Detection: from the fault until the cluster had noticed it. Longest stall: the longest time in which a room responded to "
+        + "nobody, or a step of a whole order waited. Recovery: until no step took over half a second. Lost: confirmed "
+        + "operations and orders that are missing."
     )
     if let first = verdicts.first {
       page.paragraph("Load of the first drill: \(first.clients) clients, \(first.loadSummary).")

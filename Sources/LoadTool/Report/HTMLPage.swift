@@ -10,8 +10,8 @@ struct HTMLPage {
   mutating func paragraph(_ text: String, isWarning: Bool = false) {
     body.append("<p\(isWarning ? #" class="bad""# : "")>\(text.asHTML)</p>")
   }
-  mutating func verdict(_ text: String, isPassed: Bool) {
-    body.append(#"<p class="verdict\#(isPassed ? "" : " bad")">\#(text.asHTML)</p>"#)
+  mutating func verdict(_ text: String, isPassed: Bool, hasWarning: Bool = false) {
+    body.append(#"<p class="verdict\#(!isPassed ? " bad" : hasWarning ? " warning" : "")">\#(text.asHTML)</p>"#)
   }
 
   mutating func table(_ checks: [RunCheck]) {
@@ -20,9 +20,11 @@ struct HTMLPage {
       bad: Set(checks.indices.filter { checks[$0].outcome == .failed }))
   }
 
-  mutating func table(percentiles rows: [(title: String, value: Ranked)]) {
-    table(
-      ["in ms", "p50", "p99", "max"], rows.map { [$0.title, "\($0.value.p50)", "\($0.value.p99)", "\($0.value.max)"] })
+  mutating func table(percentiles rows: [(title: String, count: UInt64?, millis: Ranked)]) {
+    let cells = rows.filter { $0.millis.max > 0 }.map { title, count, millis in
+      [title, count.map { "\($0)" } ?? "", "\(millis.p50)", "\(millis.p99)", "\(millis.max)"]
+    }
+    if !cells.isEmpty { table(["in ms", "count", "p50", "p99", "max"], cells) }
   }
 
   mutating func mainFigures(_ figures: [(title: String, value: String)]) {
@@ -91,7 +93,7 @@ struct HTMLPage {
     th, td { text-align: left; padding: .2rem .8rem .2rem 0; border-bottom: 1px solid var(--faint); vertical-align: top }
     .bad, .bad td { color: var(--bad); font-weight: 600 }
     .verdict { font-size: 1.15rem; font-weight: 600; padding: .5rem 1rem; border-left: 5px solid #009e73; background: #8881 }
-    .verdict.bad { border-color: var(--bad) }
+    .verdict.bad { border-color: var(--bad) } .verdict.warning { border-color: #e69f00 }
     dl { display: flex; flex-wrap: wrap; gap: .5rem 2.5rem } dt { font-size: .85rem }
     dd { margin: 0; font-size: 1.4rem; font-weight: 600; font-variant-numeric: tabular-nums }
     a { color: inherit; text-decoration-color: var(--faint) } details > div { scroll-margin-top: 3rem }

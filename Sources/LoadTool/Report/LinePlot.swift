@@ -53,6 +53,10 @@ struct LinePlot {
     for (number, line) in lines.enumerated() {
       let color = Self.colors[number % Self.colors.count]
       parts += Self.pieces(of: line.points).map { piece in
+        if piece.count == 1 {
+          return
+            #"<circle cx="\#(x.place(piece[0].x).short)" cy="\#(y.place(piece[0].y).short)" r="3" fill="\#(color)"/>"#
+        }
         let path = piece.map { "\(x.place($0.x).short),\(y.place($0.y).short)" }.joined(separator: " ")
         return #"<polyline points="\#(path)" fill="none" stroke="\#(color)" stroke-width="1.5"/>"#
       }

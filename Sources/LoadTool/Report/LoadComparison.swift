@@ -34,19 +34,20 @@ package struct LoadComparison: Sendable {
   /// Figures that show how good a server is. The others describe the load.
   private static let kept = [
     "operationsPerSecond", "deliveriesPerSecond", "bytesPerDelivery", "orders.shownPerSecond", "search.highestRate",
-    "closed", "orders.shed",
+    "closed", "orders.shed", "waits.achievedPerSecond", "longestStallMillis",
   ]
   private static let keptPrefixes = [
     "latencies.", "server.", "setup.connectionsPer", "driver.", "orders.finalTo", "orders.stepMillis.",
-    "latencyMillis.", "stallMillis.",
+    "latencyMillis.", "stallMillis.", "waits.allMillis.",
   ]
 
-  /// The rows for a report: rates, counts, the p50 and p99 of latencies, and the longest stall.
+  /// The rows for a report: rates, counts, the p50 and p99 of latencies, and the longest stall and wait.
   package var mainRows: [Row] {
     // `orders` has its own `finalToDesk`.
     let details = /^driver|^latencies\.finalToDesk|perOperation|\.(count|p999|mean|max)/
     return rows.filter {
-      ($0.before, $0.after) != (0, 0) && (!$0.figure.contains(details) || $0.figure == "stallMillis.max")
+      ($0.before, $0.after) != (0, 0)
+        && (!$0.figure.contains(details) || ["stallMillis.max", "waits.allMillis.max"].contains($0.figure))
     }
   }
 

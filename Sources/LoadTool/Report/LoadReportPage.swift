@@ -25,18 +25,29 @@ extension LoadReport {
       page.table(thresholdChecks)
     }
     search?.add(to: &page)
-    orders?.add(to: &page, marks: spikeMarks)
-    page.heading("Figures")
+    addWaits(to: &page)
+    orders?.add(to: &page)
+    page.heading("Cost")
     page.table([], rows)
-    page.heading("Latency")
-    page.table(
-      ["in ms", "count", "p50", "p99", "p99.9", "max", "mean"],
-      latencies.sorted { $0.key < $1.key }.map { name, latency in
-        [name, "\(latency.count)"]
-          + [latency.p50Micros, latency.p99Micros, latency.p999Micros, latency.maxMicros, latency.meanMicros].map(
-            millis)
-      })
-    plot(&page)
+  }
+
+  private func addWaits(to page: inout HTMLPage) {
+    page.heading("Waits")
+    // The waits have the main latency, and all of a whole order's.
+    let others = latencies.filter { waits == nil || orders == nil && $0.key != scenario.parameters.mainLatency.name }
+    let rows = others.sorted { $0.key < $1.key }.map { name, latency in
+      let millis = [latency.p50Micros, latency.p99Micros, latency.maxMicros].map { ($0 / 10).rounded() / 100 }
+      return (name, UInt64?(latency.count), Ranked(p50: millis[0], p99: millis[1], max: millis[2]))
+    }
+    page.table(percentiles: (waits?.steps ?? []) + rows + (orders?.webhookRow ?? []))
+    for plot in waits?.plots(seconds: seconds, marks: spikeMarks) ?? [] { page.plot(plot) }
+    if let orders, orders.shed > 0 { page.plot(orders.plot(marks: spikeMarks)) }
+    if timeline.contains(where: { $0.errors > 0 }) {
+      let errors = LinePlot.Line(
+        name: "errors", points: timeline.enumerated().map { (Double($0) + 0.5, Double($1.errors)) })
+      page.plot(LinePlot(title: "Errors each second", xTitle: "second", yTitle: "errors", lines: [errors]))
+    }
+    if let plot = waits?.percentilePlot { page.plot(plot) }
   }
 
   private var spikeMarks: [LinePlot.Mark] {
@@ -55,13 +66,10 @@ extension LoadReport {
         "connections", "\(setup.connections) in \(setup.seconds) s, \(setup.connectionsPerSecond) per second",
       ])
     }
-    rows += [
-      ["operations", "\(operations) in \(seconds) s, \(operationsPerSecond) per second"],
-      ["deliveries", "\(deliveries), \(deliveriesPerSecond) per second, of \(bytesPerDelivery) bytes"],
-    ]
+    if deliveries > 0 { rows.append(["deliveries", "\(deliveries), of \(bytesPerDelivery) bytes"]) }
     if let server {
       rows += [
-        ["operations per CPU-second of the server", "\(server.operationsPerCPUSecond)"],
+        ["\(scenario.unit) per CPU-second of the server", "\(server.operationsPerCPUSecond)"],
         ["deliveries per CPU-second of the server", "\(server.deliveriesPerCPUSecond)"],
         ["memory of the server", "\(server.residentBeforeKB / 1024) → \(server.residentAfterKB / 1024) MB"],
       ]
@@ -70,42 +78,6 @@ extension LoadReport {
       "the driver", "busy \(driver.busyFraction) of its time, \(driver.cpuMillisPerOperation) ms per operation",
     ])
     return rows
-  }
-
-  private func plot(_ page: inout HTMLPage) {
-    func line(_ name: String, _ value: (Second) -> Double) -> LinePlot.Line {
-      LinePlot.Line(name: name, points: timeline.enumerated().map { (Double($0.offset + 1), value($0.element)) })
-    }
-    let about = scenario.parameters.mainLatency.name
-    // Whole orders have their own plots over time.
-    if timeline.count > 1, orders == nil {
-      page.heading("Over time")
-      page.plot(
-        LinePlot(
-          title: "Operations each second", xTitle: "second", yTitle: "operations",
-          lines: [line("operations") { Double($0.operations) }]))
-      if timeline.contains(where: { $0.errors > 0 }) {
-        let errors = line("errors") { Double($0.errors) }
-        page.plot(LinePlot(title: "Errors each second", xTitle: "second", yTitle: "errors", lines: [errors]))
-      }
-      page.plot(
-        LinePlot(
-          title: "Latency over time", xTitle: "second", yTitle: "\(about), ms", yScale: .logarithmic,
-          lines: [
-            line("p50") { $0.p50Micros / 1000 }, line("p99") { $0.p99Micros / 1000 },
-            line("max") { $0.maxMicros / 1000 },
-          ]))
-    }
-    if !percentiles.isEmpty {
-      page.heading("Over percentiles")
-      // The x axis shows the slowest 1 in 10, 1 in 100, …
-      let points = percentiles.filter { $0.percentile < 100 }.map { (100 / (100 - $0.percentile), $0.micros / 1000) }
-      page.plot(
-        LinePlot(
-          title: "Latency over percentiles", xTitle: "percentile", yTitle: "\(about), ms", xScale: .logarithmic,
-          yScale: .logarithmic, xLabel: { LinePlot.percentile(oneIn: $0) },
-          lines: [LinePlot.Line(name: about, points: points)]))
-    }
   }
 }
 
@@ -127,5 +99,5 @@ extension LoadThreshold {
 }
 
 extension LoadReport.Judgement {
-  package var found: String { value.map { "\($0)" } ?? "the report has no such figure" }
+  package var found: String { value.map { "\($0)" } ?? "no samples" }
 }

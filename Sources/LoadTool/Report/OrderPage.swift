@@ -8,27 +8,28 @@ extension OrderVerdict {
   var shedClause: String { shed > 0 ? "; \(shed) parties were refused by load shedding" : "" }
 
   private var figures: [(title: String, value: String)] {
-    let (first, others) = (latencies.prefix(1), latencies.dropFirst())
-    return counts + first.map { ($0.title, $0.value.inMillis) } + shedding
-      + others.map { ($0.title, $0.value.inMillis) }
-      + traffic
+    let steps = LoadStep.allCases.compactMap { step in stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
+    }
+    let rates = [
+      ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
+      ("final to desk", finalToDeskMillis.inMillis),
+    ]
+    return counts + rates + shedding + webhookRow.map { ($0.title, $0.millis.inMillis) } + steps + traffic
+  }
+
+  var webhookRow: [(title: String, count: UInt64?, millis: Ranked)] {
+    webhooks > 0 ? [("final to webhook", histograms["finalToWebhook"]?.count, finalToWebhookMillis)] : []
   }
 
   private var counts: [(title: String, value: String)] {
     [
       ("whole orders", "\(started) started, \(final) final, \(placed) placed, \(shown) shown, \(served) served"),
       ("restaurants", "\(restaurants); \(bills) bills were checked"),
-      ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
     ]
   }
 
   private var shedding: [(title: String, value: String)] {
     shed > 0 ? [("load shedding", "\(shed) parties refused")] : []
-  }
-
-  private var latencies: [(title: String, value: Ranked)] {
-    [("final to desk", finalToDeskMillis)] + (webhooks > 0 ? [("final to webhook", finalToWebhookMillis)] : [])
-      + OrderHistory.Step.allCases.compactMap { step in stepMillis[step.rawValue].map { ("step: \(step)", $0) } }
   }
 
   private var traffic: [(title: String, value: String)] {
@@ -41,25 +42,21 @@ extension OrderVerdict {
     ] + (retries.isEmpty ? [] : [("tried again", reasons.joined(separator: ", "))])
   }
 
-  func add(to page: inout HTMLPage, marks: [LinePlot.Mark] = []) {
+  func add(to page: inout HTMLPage) {
     page.heading("Whole orders")
     page.table([], (counts + shedding + traffic).map { [$0.title, $0.value] })
-    page.table(percentiles: latencies)
     page.table(checks)
     if !samples.isEmpty { page.list(samples) }
-    guard timeline.count > 1 else { return }
-    func line(_ name: String, _ value: (Moment) -> Double) -> LinePlot.Line {
-      LinePlot.Line(name: name, points: timeline.map { ($0.second, value($0)) })
+  }
+
+  func plot(marks: [LinePlot.Mark]) -> LinePlot {
+    func line(_ name: String, _ value: (Moment) -> Int) -> LinePlot.Line {
+      LinePlot.Line(name: name, points: timeline.map { ($0.second + 0.5, Double(value($0))) })
     }
-    page.plot(
-      LinePlot(
-        title: "Orders each second", xTitle: "second", yTitle: "orders",
-        lines: [line("final") { Double($0.final) }, line("at the desks") { Double($0.shown) }]
-          + (shed > 0 ? [line("refused") { Double($0.shed) }] : []), marks: marks))
-    page.plot(
-      LinePlot(
-        title: "From final to desk", xTitle: "second in which orders became final", yTitle: "ms", yScale: .logarithmic,
-        lines: [line("p50") { $0.p50Millis }, line("max") { $0.maxMillis }], marks: marks))
+    return LinePlot(
+      title: "Orders each second", xTitle: "second", yTitle: "orders",
+      lines: [line("final") { $0.final }, line("at the desks") { $0.shown }]
+        + (shed > 0 ? [line("refused") { $0.shed }] : []), marks: marks)
   }
 }
 
@@ -86,14 +83,15 @@ extension RateSearch {
   package var rows: [[String]] {
     steps.map {
       [
-        "\($0.ordersPerSecond) orders/s", "p99 \($0.p99Millis) ms",
+        "\($0.ordersPerSecond) orders/s",
+        "p99 \($0.p99Millis) ms" + ($0.waitP99Millis.map { ", of all waits \($0) ms" } ?? ""),
         $0.isKept ? "kept" : $0.hasErrors ? "not kept: errors" : "not kept",
       ]
     }
   }
 
   package var conclusion: String {
-    let limit = "a p99 of \(p99Millis) ms from final to desk"
+    let limit = "a p99 of \(p99Millis) ms from final to desk and of all waits"
     return highestRate.map { "The highest rate that kept \(limit): \($0) orders/s" } ?? "No rate kept \(limit)"
   }
 
@@ -105,9 +103,10 @@ extension RateSearch {
     let sorted = steps.sorted { $0.ordersPerSecond < $1.ordersPerSecond }
     page.plot(
       LinePlot(
-        title: "From final to desk at each rate", xTitle: "orders per second", yTitle: "ms", yScale: .logarithmic,
+        title: "The higher p99 at each rate", xTitle: "orders per second", yTitle: "ms", yScale: .logarithmic,
         lines: [
-          LinePlot.Line(name: "p99", points: sorted.map { ($0.ordersPerSecond, $0.p99Millis) }),
+          LinePlot.Line(
+            name: "p99", points: sorted.map { ($0.ordersPerSecond, max($0.p99Millis, $0.waitP99Millis ?? 0)) }),
           LinePlot.Line(name: "limit", points: sorted.map { ($0.ordersPerSecond, p99Millis) }),
         ]))
   }

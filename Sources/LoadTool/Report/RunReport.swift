@@ -13,6 +13,8 @@ package protocol RunReport: Encodable {
   var deployment: Deployment? { get }
   var checks: [RunCheck] { get }
   var seconds: Double { get }
+  var waits: WaitReport? { get }
+  var isInterrupted: Bool? { get }
 }
 
 /// One thing that a run can test.
@@ -40,14 +42,23 @@ extension RunReport {
 
   package var warnings: [String] { [] }
 
-  /// The verdict in one sentence, and more if it would mislead.
-  package var headline: String { headline(naming: objections) }
+  /// The objection of a partial report.
+  static var interruption: String { "the run was interrupted" }
 
-  private func headline(naming objections: [String]) -> String {
-    let outcome = isPassed ? "Passed: \(successSummary)." : "Failed: \(objections.joined(separator: "; "))."
-    let verdict = ([outcome] + warnings).joined(separator: " ")
-    guard deployment?.hasDebugBuild == true else { return verdict }
-    return verdict + " " + Deployment.debugWarning
+  /// The objections that are faults of the server.
+  var findings: [String] { objections.filter { $0 != Self.interruption } }
+
+  /// The verdict, the rates and the longest wait, and more if they would mislead.
+  package var headline: String { headline(naming: findings) }
+
+  private func headline(naming findings: [String]) -> String {
+    let word = isInterrupted == true ? "Interrupted" : isPassed ? "Passed" : "Failed"
+    let clauses =
+      [isInterrupted == true ? "this report is partial" : nil, waits?.shortfall].compactMap(\.self)
+      + (isPassed ? [successSummary] : findings)
+    let debug = deployment?.hasDebugBuild == true ? Deployment.debugWarning : nil
+    let sentences = ["\(word): \(clauses.joined(separator: "; ")).", waits?.sentence] + warnings + [debug]
+    return sentences.compactMap(\.self).joined(separator: " ")
   }
 
   /// The first lines of a summary.
@@ -62,16 +73,16 @@ extension RunReport {
     let failures = checks.filter { $0.outcome == .failed }.map { row($0.label ?? $0.name, "\($0.value)  FAILED") }
     let totals = row("checks", "\(count(.passed)) passed, \(count(.failed)) failed, \(count(.skipped)) skipped")
     let more = pagePath.map { "Report: \($0)" } ?? "All figures: use --html FILE, or redirect the output."
-    var lines = [headline(naming: objections.abridged)] + failures
+    var lines = [headline(naming: findings.abridged)] + failures
     lines += remarks.prefix(4).map { "  \($0)" }
     lines += mainFigures.map { row($0.title, $0.value) }
     return (lines + [totals, more]).joined(separator: "\n")
   }
 
   func addSummary(to page: inout HTMLPage) {
-    page.verdict(headline(naming: objections.abridged), isPassed: isPassed)
+    page.verdict(headline(naming: findings.abridged), isPassed: isPassed, hasWarning: waits?.shortfall != nil)
     page.mainFigures(mainFigures)
-    if objections.abridged != objections { page.list(objections) }
+    if findings.abridged != findings { page.list(findings) }
     if let deployment { page.paragraph("Target: \(deployment)") }
   }
 

@@ -18,6 +18,8 @@ package struct ClusterStatus: Decodable, Sendable {
     var weight = 100
     var slots = 0
     var figures: Figures?
+    /// Since the responding process last had a message from it.
+    var heardMillisAgo: UInt32?
 
     /// Whether this is the same process, which has begun to stop in order. A node that was killed keeps its weight.
     func isLeaving(after earlier: Member) -> Bool {

@@ -33,16 +33,22 @@ package struct ClusterStatusClient: Sendable {
     }
   }
 
-  /// - Returns: when the process was no longer a member, and whether it was seen to leave or to give up slots before.
+  /// - Returns: when the process was no longer a member, when a gateway had last heard from it, and whether it was seen
+  ///   to leave or to give up slots before.
   func waitForEnd(
     of member: ClusterStatus.Member, every interval: Duration
-  ) async throws -> (time: UInt64, wasGraceful: Bool) {
-    var wasGraceful = false
+  ) async throws -> (time: UInt64, heardAt: UInt64, wasGraceful: Bool) {
+    var (heardAt, wasGraceful) = (UInt64(0), false)
     let time = try await wait(for: "the end of \(member.name)", every: interval) { status in
       wasGraceful = wasGraceful || status.members.contains { $0.isLeaving(after: member) }
-      return !status.liveMembers.map(\.node).contains(member.node)
+      guard let live = status.liveMembers.first(where: { $0.node == member.node }) else { return true }
+      if let millis = live.heardMillisAgo {
+        let now = DrillRunner.now
+        heardAt = max(heardAt, now - min(now, UInt64(millis) * 1_000_000))
+      }
+      return false
     }
-    return (time, wasGraceful)
+    return (time, heardAt, wasGraceful)
   }
 
   /// Waits until other nodes own all slots of this one.

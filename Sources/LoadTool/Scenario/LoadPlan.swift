@@ -43,6 +43,31 @@ package struct LoadPlan: Sendable, Equatable {
     if let complaint = workload.parameters.complaint { throw .scenario(complaint) }
   }
 
+  /// The thresholds on figures that no run of this workload can have.
+  ///
+  /// - Parameter target: its processes decide whether the server is measured.
+  package func impossibleThresholds(at target: LoadTarget) throws -> [LoadThreshold] {
+    guard !thresholds.isEmpty else { return [] }
+    var tally = LoadTally()
+    (tally.operations, tally.deliveries, tally.deliveredBytes, tally.waits.window.start) = (1, 1, 1, 0)
+    for latency in LoadLatency.allCases { tally.record(latency, nanoseconds: 1_000_000, isMain: false) }
+    for step in LoadStep.allCases { tally.waits.begin(step, due: 0) }
+    tally.waits.arrive(due: 0)
+    tally.waits.close(at: 1_000_000)
+    let driver = LoadReport.Driver(cpuSeconds: 1, cpuMicrosPerOperation: 1, busyFraction: 0)
+    var sample = LoadReport(of: tally, workload, at: target, seconds: 1, driver: driver)
+    var prefixes = ["setup.", "search."] + (target.processIDs.isEmpty ? [] : ["server."])
+    if case .orders(let scenario) = workload {
+      var orders = OrderVerdict(on: OrderHistory(restaurants: 0, desksEach: 0), from: 0)
+      (orders.stepMillis, orders.finalToDeskMillis) = (sample.waits?.stepMillis ?? [:], Ranked(max: 1))
+      if !scenario.receiver.isEmpty { orders.finalToWebhookMillis = Ranked(max: 1) }
+      sample.orders = orders
+      prefixes += ["orders.violations.", "orders.retries."]
+    }
+    let figures = try LoadFigures(of: sample)
+    return thresholds.filter { figures[$0.figure] == nil && !prefixes.contains(where: $0.figure.hasPrefix) }
+  }
+
   /// The defaults, replaced by the given parameters.
   private static func workload(_ usual: Workload, _ said: [String: Any]) throws -> Workload {
     guard var object = try JSONSerialization.jsonObject(with: JSONEncoder().encode(usual)) as? [String: Any] else {
@@ -106,8 +131,10 @@ extension LoadReport {
   }
 }
 
-/// All numbers of a report, by their paths.
+/// All numbers of a report, by their paths. Percentiles and means without samples are 0 in the JSON, and missing here.
 package struct LoadFigures: Sendable {
+  private static let means = ["bytesPerDelivery", "server.bytesPerConnection", "driver.cpuMicrosPerOperation"]
+
   package let values: [String: Double]
 
   package init(of report: some Encodable) throws { try self.init(json: JSONEncoder().encode(report)) }
@@ -116,9 +143,10 @@ package struct LoadFigures: Sendable {
     var values: [String: Double] = [:]
     func add(_ value: Any, at path: String) {
       switch value {
-      case let object as [String: Any]:
+      case let object as [String: Any] where (object["max"] as? NSNumber)?.doubleValue != 0:
         for (name, value) in object { add(value, at: path.isEmpty ? name : "\(path).\(name)") }
-      case let number as NSNumber: values[path] = number.doubleValue
+      case let number as NSNumber where number.doubleValue != 0 || !Self.means.contains(path):
+        values[path] = number.doubleValue
       // Arrays hold curves and time series, not single figures.
       default: break
       }

@@ -111,6 +111,9 @@ package struct LoadReport: Codable, Sendable {
   package var deployment: Deployment?
   /// When the measured time began, in seconds since 1970.
   package var startedAt = 0.0
+  /// Reports of earlier releases lack these two.
+  package var waits: WaitReport?
+  package var isInterrupted: Bool?
   /// For merging reports, by the names of `latencies`.
   var histograms: [String: MergeableHistogram] = [:]
 
@@ -118,7 +121,28 @@ package struct LoadReport: Codable, Sendable {
   package subscript(latency: LoadLatency) -> Latency {
     latencies[latency.name] ?? Latency(nanoseconds: LoadTally.histogram())
   }
+}
 
+extension LoadReport {
+  init(of tally: LoadTally, _ workload: Workload, at target: LoadTarget, seconds: Double, driver: Driver) {
+    let rate = { (count: Int) in rounded(ratio(count, seconds)) }
+    var (workload, target) = (workload, target)
+    target.path = target.path.replacing(/\?.*/, with: "?[redacted]").redacted
+    if case .orders(var orders) = workload {
+      // Any part of such a URL can be its credential.
+      orders.receiverURL = orders.receiverURL.redacted.replacing(/(\/\/[^\/?]*)[\/?].+/) { "\($0.1)/[redacted]" }
+      workload = .orders(orders)
+    }
+    self.init(
+      scenario: workload, target: target, machine: .current(), seconds: seconds, operations: tally.operations,
+      operationsPerSecond: rate(tally.operations), deliveries: tally.deliveries,
+      deliveriesPerSecond: rate(tally.deliveries),
+      bytesPerDelivery: rounded(ratio(tally.deliveredBytes, Double(tally.deliveries))), latencies: tally.summaries,
+      percentiles: tally[workload.parameters.mainLatency].map(Percentile.curve) ?? [], timeline: [], driver: driver,
+      errors: tally.errors, judgements: [],
+      waits: WaitReport(tally.waits, of: workload.unit, seconds: seconds, isGeneratorBusy: driver.isBottleneck),
+      histograms: tally.histogramsByName.mapValues(MergeableHistogram.init))
+  }
 }
 
 /// The latencies that runs measure.
@@ -158,7 +182,7 @@ package struct LoadErrors: Codable, Sendable, Equatable {
 
   package mutating func note(_ text: @autoclosure () -> String) {
     count += 1
-    if samples.count < Self.maxSamples { samples.append(text()) }
+    if samples.count < Self.maxSamples { samples.append(text().redacted) }
   }
 
   package mutating func add(_ other: LoadErrors) {

@@ -27,7 +27,7 @@ package struct LoadTarget: Codable, Sendable, Equatable {
     self.port = port
   }
 
-  var url: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
+  package var url: String { "\(isSecure ? "https" : "http")://\(host):\(port)" }
 
   /// Parses `ws://HOST[:PORT][/PATH]`, or the same with `wss:`, `http:` or `https:`; nil if `url` has another form.
   package init?(url: String) {

@@ -103,6 +103,8 @@ package struct OrderScenario: LoadParameters {
     return (shape.warp(nanoseconds / duration, peak: peakFactor) * duration).rounded()
   }
 
+  func orders(ofParty party: Int) -> Int { !fillsFirst && isAtTable(party: party) ? roundsPerTable : 1 }
+
   /// Multiples of the golden ratio spread the tables evenly, also over the parties of each restaurant.
   func isAtTable(party: Int) -> Bool {
     (Double(party) * 0.618_033_988_75).truncatingRemainder(dividingBy: 1) < tableShare

@@ -1,10 +1,12 @@
-/// The search for the highest rate of whole orders that keeps a p99 from final to desk. It doubles or halves the rate
+/// The search for the highest rate of whole orders that keeps a p99 from final to desk, and of all waits. It doubles or halves the rate
 /// until it knows one that is kept and one that is not, and then tries between them. A step that was only
 /// too slow is repeated once.
 package struct RateSearch: Codable, Sendable, Equatable {
   package struct Step: Codable, Sendable, Equatable {
     package var ordersPerSecond: Double
+    /// From final to desk, and of all waits.
     package var p99Millis: Double
+    package var waitP99Millis: Double?
     package var isKept: Bool
     package var hasErrors: Bool
   }
@@ -28,10 +30,13 @@ package struct RateSearch: Codable, Sendable, Equatable {
   /// - Returns: whether the rate was kept.
   @discardableResult
   package mutating func note(
-    rate: Double, p99Millis p99: Double, shownPerSecond: Double, shed: Int = 0, hasErrors: Bool
+    rate: Double, p99Millis p99: Double, waitP99Millis: Double? = nil, shownPerSecond: Double, shed: Int = 0,
+    hasErrors: Bool
   ) -> Bool {
-    let isKept = !hasErrors && shed == 0 && p99 <= p99Millis && shownPerSecond >= rate * Self.leastShare
-    steps.append(Step(ordersPerSecond: rate, p99Millis: p99, isKept: isKept, hasErrors: hasErrors))
+    let isFast = max(p99, waitP99Millis ?? 0) <= p99Millis
+    let isKept = !hasErrors && shed == 0 && isFast && shownPerSecond >= rate * Self.leastShare
+    steps.append(
+      Step(ordersPerSecond: rate, p99Millis: p99, waitP99Millis: waitP99Millis, isKept: isKept, hasErrors: hasErrors))
     if isKept { highestRate = max(rate, highestRate ?? 0) }
     return isKept
   }
@@ -59,7 +64,8 @@ package struct RateSearch: Codable, Sendable, Equatable {
   /// Warms up, and begins with the scenario's rate. Each step has a prefix of its own.
   ///
   /// - Returns: the report of the highest rate that was kept, or else of the last step. A step with a violation that
-  ///   slowness cannot explain ends the search, and is returned.
+  ///   slowness cannot explain ends the search, and is returned. An interruption, or a step that cannot begin, ends it
+  ///   with what is known.
   package static func run(
     _ scenario: OrderScenario, p99Millis: Double, step: (OrderScenario) async throws -> LoadReport
   ) async throws -> LoadReport {
@@ -68,30 +74,36 @@ package struct RateSearch: Codable, Sendable, Equatable {
     warmUp.measuredSeconds = min(scenario.measuredSeconds, maxWarmUpSeconds)
     var search = RateSearch(p99Millis: p99Millis)
     let warmUpReport = try await step(warmUp)
-    var best: LoadReport?
+    var (best, last): (LoadReport?, LoadReport) = (nil, warmUpReport)
     var tried = scenario
-    while true {
-      // Errors count in the warm-up, too.
-      let report = search.steps.isEmpty && !warmUpReport.errors.isEmpty ? warmUpReport : try await step(tried)
-      let isKept = search.note(report, rate: tried.ordersPerSecond)
-      let isBroken = Self.isBroken(report.orders)
-      if isKept || isBroken { best = report }
+    var failure: String?
+    while !Task.isCancelled {
+      do {
+        // Errors count in the warm-up, too.
+        if !search.steps.isEmpty || warmUpReport.errors.isEmpty { last = try await step(tried) }
+      } catch {
+        failure = "the search has ended at \(tried.ordersPerSecond) orders/s: \(error)"
+      }
+      if failure != nil || Task.isCancelled { break }
+      let isKept = search.note(last, rate: tried.ordersPerSecond)
+      let isBroken = Self.isBroken(last.orders)
+      if isKept || isBroken { best = last }
       let next = search.next
       tried.ordersPerSecond = next ?? tried.ordersPerSecond
       tried.roomPrefix = "\(scenario.roomPrefix).\(search.steps.count + 1)"
-      guard isBroken || next == nil || tried.complaint != nil else { continue }
-      var chosen = best ?? report
-      chosen.search = search
-      return chosen
+      if isBroken || next == nil || tried.complaint != nil { break }
     }
+    var chosen = best ?? last
+    (chosen.search, chosen.isInterrupted) = (search, Task.isCancelled)
+    if let failure, !Task.isCancelled { chosen.errors.note(failure) }
+    return chosen
   }
 
   private mutating func note(_ report: LoadReport, rate: Double) -> Bool {
     guard let orders = report.orders else { return note(rate: rate, p99Millis: 0, shownPerSecond: 0, hasErrors: true) }
     return note(
-      rate: rate, p99Millis: orders.finalToDeskMillis.p99, shownPerSecond: orders.shownPerSecond,
-      shed: orders.shed,
-      hasErrors: !report.errors.isEmpty)
+      rate: rate, p99Millis: orders.finalToDeskMillis.p99, waitP99Millis: report.waits?.allMillis.p99,
+      shownPerSecond: orders.shownPerSecond, shed: orders.shed, hasErrors: !report.errors.isEmpty)
   }
 
   /// Swift 6.3's optimizer crashes if this is inlined.

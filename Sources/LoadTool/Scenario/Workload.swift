@@ -56,6 +56,17 @@ package enum Workload: Sendable, Equatable {
     }
   }
 
+  /// What its rates count.
+  var unit: String {
+    switch self {
+    case .rooms, .commands: "operations"
+    case .orders, .rush: "orders"
+    case .requests, .directory: "requests"
+    case .visits: "visits"
+    case .storm: "reconnects"
+    }
+  }
+
   /// The others use only the last one.
   package var usesAllGateways: Bool { parameters is OrderScenario || parameters is CommandScenario }
 }

@@ -32,7 +32,7 @@ struct BuiltInDrillTests {
   func commands(drill: BuiltInDrill, adapter: String, names: [String], expected: [String]) throws {
     let adapter = try CommandAdapter(adapter)
     let commands = try drill.steps(for: members, only: names, setup: setup).compactMap { step -> String? in
-      if case .run(let action, let member) = step { adapter.describe(action, member) } else { nil }
+      if case .run(let action, let member) = step { adapter.commandLine(action, member) } else { nil }
     }
     #expect(commands == expected)
   }

@@ -69,6 +69,19 @@ struct LoadPlanTests {
     #expect("\(String(describing: error))".contains(reason), "\(String(describing: error))")
   }
 
+  @Test(
+    "a threshold that no run can meet is known before the run",
+    arguments: [
+      ("orders", "waits.stepMillis.desk.p99", true), ("orders", "orders.finalToDeskMillis.max", true),
+      ("orders", "orders.stepMillis.pay.p50", true), ("orders", "orders.finalToDeskMillis.p95", false),
+      ("orders", "orders.finalToWebhookMillis.p99", false), ("rush", "orders.served", false),
+      ("rush", "waits.targetPerSecond", true), ("idle", "server.bytesPerConnection", false),
+    ])
+  func impossibleThresholds(kind: String, figure: String, isPossible: Bool) throws {
+    let plan = try plan(#"{"kind": "\#(kind)", "thresholds": {"\#(figure)": {"atMost": 1}}}"#)
+    #expect(try plan.impossibleThresholds(at: LoadTarget(host: "h", port: 1)).isEmpty == isPossible)
+  }
+
   @Test("the included scenarios are valid")
   func files() throws {
     let folder = repository.appending(path: "benchmarks/scenarios")
@@ -77,6 +90,9 @@ struct LoadPlanTests {
     for file in files {
       let plan = try LoadPlan(json: Data(contentsOf: file), roomPrefix: "test")
       #expect(!plan.about.isEmpty, "\(file.lastPathComponent)")
+      var target = LoadTarget(host: "h", port: 1)
+      target.processIDs = [1]
+      #expect(try plan.impossibleThresholds(at: target) == [], "\(file.lastPathComponent)")
     }
   }
 }

@@ -7,21 +7,23 @@ import Testing
 struct LoadReportTests {
   private func report(operations: Int = 1000, p99: Double = 900) -> LoadReport {
     var tally = LoadTally()
-    for number in 1...UInt64(operations) { tally.record(.ownEcho, nanoseconds: number * 1000, isMain: true) }
-    let latency = tally[.ownEcho].map(LoadReport.Latency.init(nanoseconds:))
-    return LoadReport(
-      scenario: .rooms(LoadScenario(roomPrefix: "<r>")), target: LoadTarget(host: "h", port: 1), machine: .current(),
-      setup: nil, seconds: 10, operations: operations, operationsPerSecond: Double(operations) / 10,
-      deliveries: 5 * operations, deliveriesPerSecond: Double(operations) / 2, bytesPerDelivery: 100,
-      latencies: ["ownEcho": latency ?? LoadReport.Latency(nanoseconds: LoadTally.histogram())],
-      percentiles: [
-        .init(percentile: 0, micros: 1), .init(percentile: 99, micros: p99), .init(percentile: 100, micros: 1000),
-      ],
-      timeline: (0..<10).map {
-        .init(operations: operations / 10, errors: 0, p50Micros: 500, p99Micros: p99, maxMicros: Double(1000 + $0))
-      },
-      server: nil, driver: .init(cpuSeconds: 1, cpuMicrosPerOperation: 1, busyFraction: 0.95), errors: LoadErrors(),
-      judgements: [], histograms: tally.histogramsByName.mapValues(MergeableHistogram.init))
+    tally.waits.window = LoadWindow(start: 0, end: 10_000_000_000)
+    (tally.operations, tally.deliveries, tally.deliveredBytes) = (operations, 5 * operations, 500 * operations)
+    for number in 1...UInt64(operations) {
+      let due = (number - 1) * 9_900_000_000 / UInt64(operations)
+      tally.record(.ownEcho, nanoseconds: number * 1000, isMain: true)
+      tally.waits.offer(due: due, at: due)
+      tally.waits.begin(.operation, due: due)
+      tally.waits.end(.operation, due: due, at: due + number * 1000)
+      tally.waits.achieve(at: due + number * 1000)
+    }
+    var report = LoadReport(
+      of: tally, .rooms(LoadScenario(roomPrefix: "<r>")), at: LoadTarget(host: "h", port: 1), seconds: 10,
+      driver: .init(cpuSeconds: 1, cpuMicrosPerOperation: 1, busyFraction: 0.95))
+    report.timeline = (0..<10).map {
+      .init(operations: operations / 10, errors: 0, p50Micros: 500, p99Micros: p99, maxMicros: Double(1000 + $0))
+    }
+    return report
   }
 
   @Test("a figure is compared with its threshold, and a missing one does not meet it")
@@ -38,14 +40,42 @@ struct LoadReportTests {
     #expect(!report.isPassed)
   }
 
+  @Test("a threshold on percentiles without samples is not met")
+  func noSamples() throws {
+    var report = report()
+    report.orders = OrderVerdict(on: OrderHistory(restaurants: 1, desksEach: 1), from: 0)
+    try report.judge(by: [LoadThreshold(figure: "orders.finalToWebhookMillis.p99", atMost: 1)])
+    #expect(report.judgements.map(\.isMet) == [false] && report.judgements[0].found == "no samples")
+  }
+
+  @Test("a partial report does not pass, also when it is merged")
+  func partial() throws {
+    var partial = report()
+    (partial.isInterrupted, partial.startedAt) = (true, 1)
+    let merged = try LoadReport(merging: [report(), partial])
+    #expect(!merged.isPassed && merged.headline.hasPrefix("Interrupted: this report is partial. Offered"))
+  }
+
+  @Test("the report of an earlier release, which has no waits, can be merged")
+  func earlierRelease() throws {
+    var earlier = report()
+    (earlier.waits, earlier.startedAt) = (nil, 1)
+    earlier = try JSONDecoder().decode(LoadReport.self, from: JSONEncoder().encode(earlier))
+    let merged = try LoadReport(merging: [report(), earlier])
+    #expect(
+      merged.waits == nil && merged.page(title: "", about: "", date: "").contains("<td>ownEcho</td><td>2000</td>"))
+  }
+
   @Test("the verdict names what was missed, also as JUnit XML")
   func junit() throws {
     var report = report()
-    #expect(report.headline == "Passed: 100.0 operations a second without an error, with a p99 of 0.99 ms.")
+    let waits =
+      "Offered 100.0 operations a second, achieved 100.0; the longest wait was 1.0 ms (operation), and the p99 1.0 ms."
+    #expect(report.headline == "Passed: 1000 operations in 10.0 s without an error. \(waits)")
     try report.judge(by: [2000, 10].map { LoadThreshold(figure: "operations", atLeast: $0) })
     let xml = report.junit(suite: "<a>\u{1}")
     #expect(xml.contains(#"<testsuite name="&lt;a&gt; " tests="3" failures="2" errors="0" skipped="0""#))
-    #expect(xml.contains(#"<failure message="Failed: operations must be at least 2000.0, found: 1000.0."/>"#))
+    #expect(xml.contains(#"<failure message="Failed: operations must be at least 2000.0, found: 1000.0. \#(waits)"/>"#))
   }
 
   @Test("two reports are compared by the figures that show how good a server is")
@@ -70,6 +100,7 @@ struct LoadReportTests {
     #expect(abs(merged[.ownEcho].p50Micros / 4000 - 1) < 0.01 && abs(merged[.ownEcho].p99Micros / 8900 - 1) < 0.01)
     #expect(merged.timeline.map(\.operations) == [100, 100, 100] + repeatElement(1000, count: 7) + [900, 900, 900])
     #expect(merged.objections == ["1 errors"])
+    #expect(merged.waits?.achievedPerSecond == 800 && merged.waits?.allMillis.p99 == 8.9)
   }
 
   @Test("reports of other times or kinds are not merged, nor one with itself")
@@ -112,9 +143,9 @@ struct LoadReportTests {
     #expect(!page.contains("<script") && !page.contains("http://") && !page.contains("src="))
     #expect(page.contains("Load: &quot;x&quot; &lt;y&gt;") && page.contains("a &lt;b&gt; came &amp; went"))
     #expect(page.contains("it may have been what was slow") && page.contains("at least 2000"))
-    // Operations, errors and three latencies over time, and one over percentiles.
+    // Two rates, three waits and errors over time, and the waits over percentiles.
     #expect(page.components(separatedBy: "<svg").count - 1 == 4)
-    #expect(page.components(separatedBy: "<polyline").count - 1 == 6)
+    #expect(page.components(separatedBy: "<polyline").count - 1 == 7)
     #expect(!page.contains("nan") && !page.contains("inf\""))
   }
 }

@@ -37,6 +37,21 @@ struct WholeOrderPartTests {
     #expect(zip(counts, expected).allSatisfy { abs($0 - $1) <= 2 }, "\(counts)")
   }
 
+  @Test("a search that cannot go on returns the highest rate that it knows")
+  func searchFails() async throws {
+    let report = try await RateSearch.run(OrderScenario(roomPrefix: "r"), p99Millis: 100) { step in
+      guard step.ordersPerSecond < 20 else { throw LoadFailure.setup("the server is gone") }
+      let driver = LoadReport.Driver(cpuSeconds: 0, cpuMicrosPerOperation: 0, busyFraction: 0)
+      var report = LoadReport(
+        of: LoadTally(), .orders(step), at: LoadTarget(host: "h", port: 1), seconds: 1, driver: driver)
+      report.orders = OrderVerdict(on: try OrderVerdictTests.history(), from: 0)
+      report.orders?.shownPerSecond = step.ordersPerSecond
+      return report
+    }
+    #expect(report.search?.highestRate == 10 && !report.isPassed)
+    #expect(report.errors.samples.first?.hasSuffix("the server is gone") == true)
+  }
+
   @Test("the search ends within a tenth of the highest rate", arguments: [0.5, 3, 10, 137], [true, false])
   func search(ceiling: Double, showsInLatency: Bool) {
     var search = RateSearch(p99Millis: 100)

@@ -29,7 +29,11 @@ struct WholeOrderTests {
       #expect(orders.objections == [] && report.isPassed, "\(orders.samples)")
       #expect([orders.final, orders.shown, orders.served, orders.bills, orders.webhooks] == [6, 6, 6, 4, 36])
       #expect(report[.finalToDesk].count == 6)
-      #expect(orders.notTested == ["missingPush"] && orders.stepMillis.count == OrderHistory.Step.allCases.count)
+      #expect(orders.notTested == ["missingPush"])
+      let steps = try #require(report.waits).steps
+      #expect(
+        steps.map(\.title) == ["table", "enter", "join", "add", "place", "final to desk", "pay", "serve", "progress"])
+      #expect(steps[5].count == 6 && report.waits?.unfinished == 0 && orders.stepMillis.count == steps.count - 1)
       #expect(await Deployment(fetchingFrom: [target]).description.contains("; Stonepot "))
       #expect(report.page(title: "", about: "", date: "").contains("final to desk"))
     }

@@ -20,6 +20,33 @@ struct DrillVerdictTests {
     return report
   }
 
+  private func deskWait(_ seconds: Range<UInt64>) -> WaitTally {
+    var waits = WaitTally()
+    (waits.window.start, waits.keepsSlowWaits) = (0, true)
+    waits.begin(.desk, due: seconds.lowerBound * second)
+    waits.end(.desk, due: seconds.lowerBound * second, at: seconds.upperBound * second)
+    return waits
+  }
+
+  @Test("an order that waits for the desk counts as a stall and delays the recovery, although all rooms work")
+  func kitchen() {
+    let verdict = DrillVerdict(
+      on: [AuditScene().history], waits: deskWait(1..<15), faults: report, from: 0, to: 20 * second,
+      limits: DrillLimits(maxStallSeconds: 8, maxRecoverySeconds: 8))
+    #expect(verdict.objections == ["longest stall 14.0 s, limit 8.0 s", "longest recovery 15.0 s, limit 8.0 s"])
+    #expect(verdict.headline.contains("the longest wait was 14.0 s (final to desk)"))
+    #expect(verdict.stallMillis.max < 100 && verdict.marks.map(\.recoverySeconds) == [0])
+  }
+
+  @Test("an interrupted drill neither passes nor fails for what it has not observed")
+  func interrupted() {
+    let verdict = DrillVerdict(
+      on: [AuditScene().history], faults: FaultReport(), from: 0, to: second,
+      limits: DrillLimits(maxRecoverySeconds: 8), isInterrupted: true)
+    #expect(!verdict.isPassed && verdict.headline.hasPrefix("Interrupted: this report is partial. "))
+    #expect(verdict.checks.first { $0.name == "longest recovery" }?.outcome == .skipped)
+  }
+
   @Test("a correct history with a proven fault passes")
   func passes() {
     let verdict = DrillVerdict(on: [AuditScene().history], faults: report, from: 0, to: second)
@@ -31,7 +58,7 @@ struct DrillVerdictTests {
 
   @Test("the page needs no other files, and shows the events over time and the owners")
   func page() throws {
-    var verdict = DrillVerdict(on: [AuditScene().history], faults: report, from: 0, to: second)
+    var verdict = DrillVerdict(on: [AuditScene().history], waits: deskWait(0..<1), faults: report, from: 0, to: second)
     #expect(verdict.timeline.map(\.acknowledgedPerSecond).reduce(0, +) == 16)
     #expect(verdict.timeline.count == 3 && verdict.timeline[0].maxMillis > 0)
     #expect(verdict.page(name: "<kill>", date: "today").components(separatedBy: "<svg").count == 3)

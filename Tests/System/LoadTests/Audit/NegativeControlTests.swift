@@ -105,7 +105,7 @@ struct NegativeControlTests {
       try Self.plant(line, in: &run)
     }
     let page = run.verdict.page(name: "", date: "")
-    #expect(page.contains("; and 2 more.</p>") && page.contains("<dt>lost</dt><dd>unknown</dd>"))
+    #expect(page.contains("; and 2 more. ") && page.contains("<dt>lost</dt><dd>unknown</dd>"))
     #expect(page.contains("findings: 1") && run.verdict.headline.contains("findings: 1"))
   }
 

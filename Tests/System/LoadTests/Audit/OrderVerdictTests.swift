@@ -105,6 +105,22 @@ struct OrderVerdictTests {
     }
   }
 
+  @Test("an interrupted run does not count what it has not waited for, but what was doubled")
+  func partial() throws {
+    func interrupt(_ history: inout OrderHistory) {
+      (history.isPartial, history.records, history.webhooks) = (true, nil, [:])
+    }
+    let missing = try violations {
+      interrupt(&$0)
+      $0.desks = [[[:], [:]]]
+    }
+    let doubled = try violations {
+      interrupt(&$0)
+      $0.desks[0][0][Event(.order, "second")] = .init(room: "room", time: 0)
+    }
+    #expect(missing == [:] && doubled == ["doubled": 1])
+  }
+
   @Test("a run in which nothing is placed fails")
   func nothing() {
     let verdict = OrderVerdict(on: OrderHistory(restaurants: 1, desksEach: 1), from: 0)
