@@ -113,6 +113,9 @@ drill: setup-drill setup-page $(if $(filter patroni,$(DRILL)),setup-patroni) bui
 	PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(or $(DRILL),kill)'
 drills: setup-page setup-patroni build ## all drills with both stores; reports in data/drills
 	PATH='$(TOOLS)/bin':"$$PATH" cluster/all-drills
+load-controls: setup-drill setup-k6 build ## the reports of loads and drills, against known pauses and k6
+	.ci/build release auction
+	PATH='$(TOOLS)/k6/bin':"$$PATH" BUILT='$(CURDIR)/bin/stonepot' benchmarks/controls $(PARTS)
 soak: setup-drill build ## check that memory and files stop growing; MINUTES=10
 	MINUTES='$(or $(MINUTES),10)' cluster/drill soak
 try-package: setup-container ## as root: install, use, upgrade and remove the packages
