@@ -48,7 +48,7 @@ def test_an_interrupted_load_reports_a_pause_of_the_server_and_deletes_its_webho
         assert len(server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"]) == 1
         report = interrupt(tool, signal.SIGINT)
     # One party is due in each second, so this holds at any speed.
-    assert report["waits"]["allMillis"]["max"] > 2500
+    assert report["waits"]["worstMillis"]["max"] > 2500
     assert report["errors"]["count"] == 0
     assert server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"] == []
 
@@ -68,7 +68,7 @@ def test_a_load_that_is_interrupted_while_the_server_hangs_counts_the_unfinished
         tool.wait_until(lambda: "waiting for" in tool.log.read_text())
         report = interrupt(tool, signal.SIGTERM)
     assert report["waits"]["unfinished"] > 0
-    assert report["waits"]["allMillis"]["max"] > 1000
+    assert report["waits"]["worstMillis"]["max"] > 1000
 
 
 def test_an_interrupted_drill_lets_its_script_end_the_fault_and_reports_no_secret(server, monkeypatch):
@@ -97,7 +97,7 @@ def test_an_interrupted_drill_lets_its_script_end_the_fault_and_reports_no_secre
     ],
 )
 def test_what_would_fail_in_the_end_is_refused_before_the_run(arguments, status, reason):
-    plan = {"kind": "orders", "thresholds": {"waits.allMillis.p95": {"atMost": 1}}}
+    plan = {"kind": "orders", "thresholds": {"waits.worstMillis.p95": {"atMost": 1}}}
     Path("plan.json").write_text(json.dumps(plan))
     command = [BUILT, *arguments, f"--url=ws://127.0.0.1:{free_port()}"]
     done = subprocess.run(command, capture_output=True, text=True, env={"PATH": "."}, timeout=600, check=False)

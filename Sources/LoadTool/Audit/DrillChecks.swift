@@ -37,7 +37,8 @@ extension DrillVerdict: RunReport {
   /// A journal that cannot be read may hide any number.
   func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
     let count = violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0)
-    return count == 0 && violations[RoomAudit.Kind.unreadable.rawValue] != nil ? "unknown" : "\(count)"
+    return count == 0 && (violations[RoomAudit.Kind.unreadable.rawValue] != nil || isInterrupted == true)
+      ? "unknown" : "\(count)"
   }
 
   package var remarks: [String] { samples + (orders?.samples ?? []) }
@@ -68,7 +69,8 @@ extension DrillVerdict: RunReport {
   var runChecks: [RunCheck] {
     [
       RunCheck("refused for good", violations: refusals.finalCount),
-      RunCheck("never answered", violations: unanswered), RunCheck("failed proofs", violations: faultObjections?.count),
+      RunCheck("never answered", violations: isInterrupted == true ? nil : unanswered),
+      RunCheck("failed proofs", violations: faultObjections?.count),
     ]
   }
 
@@ -82,7 +84,9 @@ extension DrillVerdict: RunReport {
   }
 
   package var roomChecks: [RunCheck] {
-    RoomAudit.Kind.allCases.map { RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? 0) }
+    RoomAudit.Kind.allCases.map {
+      RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? (unauditedRooms > 0 ? nil : 0))
+    }
   }
 
   var limitChecks: [RunCheck] {

@@ -70,10 +70,11 @@ package struct DrillVerdict: Sendable, Codable {
   package var marks: [Mark] = []
   /// The same by all steps, also those of whole orders.
   package var recoveries: [Mark] = []
-  /// The longest stall of a busy room, or wait of a whole order's step.
+  /// The longest stall of a busy room, or the longest wait.
   package var longestStallMillis = 0.0
   package var waits: WaitReport?
   package private(set) var isInterrupted: Bool?
+  private(set) var unauditedRooms = 0
   package var timeline: [Moment] = []
   /// Samples of who owned the slots, as gateways saw it.
   package var ownership: [OwnershipMoment] = []
@@ -119,9 +120,12 @@ package struct DrillVerdict: Sendable, Codable {
     var moments = MomentTally(from: start, to: end)
     for history in histories {
       clients += history.clients.count
-      for violation in RoomAudit(of: history).violations {
+      // An interruption leaves no time to read all journals.
+      let isAudited = !isInterrupted || history.outcome.complaint == nil
+      if !isAudited { unauditedRooms += 1 }
+      for violation in isAudited ? RoomAudit(of: history).violations : [] {
         violations[violation.kind.rawValue, default: 0] += 1
-        if samples.count < Self.maxSamples { samples.append("\(violation.kind.rawValue): \(violation.text)") }
+        if samples.count < Self.maxSamples { samples.append("\(violation.kind.rawValue): \(violation.text)".redacted) }
       }
       for client in history.clients { count(client.entries, in: &moments) }
       let times = DrillTimes(of: history.clients, from: start, to: end)
@@ -145,8 +149,7 @@ package struct DrillVerdict: Sendable, Codable {
     latencyMillis = Ranked(millisOf: latencies)
     stallMillis = Ranked(millisOf: stalls)
     timeline = moments.timeline
-    longestStallMillis = waits.steps.filter { $0.key != .operation }.map(\.value.ranked.max).reduce(
-      stallMillis.max, max)
+    longestStallMillis = max(stallMillis.max, self.waits?.worstMillis.max ?? 0)
     func marks(by slow: [DrillTimes.Operation]) -> [Mark] {
       let slow = slow.sorted { $0.due < $1.due }
       return report.marks.enumerated().map { index, mark in
@@ -211,9 +214,9 @@ package struct DrillVerdict: Sendable, Codable {
     let refused = refusals.finalCount
     if refused > 0 { objections.append("\(refused) operations were refused for good") }
     samples += refusals.final.keys.sorted().prefix(Self.maxSamples).map { "refused: \($0)" }
-    if unanswered > 0 { objections.append("\(unanswered) operations were never answered") }
+    if unanswered > 0, isInterrupted != true { objections.append("\(unanswered) operations were never answered") }
     objections += limitChecks.filter { $0.outcome == .failed }.map { "\($0.name) \($0.value)" }
-    if operations == 0 { objections.append("there was no load") }
+    if operations == 0, isInterrupted != true { objections.append("there was no load") }
     if report.isOthers { return }
     var found: [String] = []
     if case .failed(let reason) = report.ending { found.append("the script failed: \(reason)") }

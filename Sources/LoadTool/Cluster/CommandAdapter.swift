@@ -20,13 +20,9 @@ package struct CommandAdapter: ClusterAdapter {
     guard isProgram || supervisor != nil else {
       throw DrillError("it must be systemd, compose, kubectl, or the path of an executable program with a slash")
     }
-    // A command that fails may print its arguments. Long ones without a name may be secrets, too.
-    for (previous, option) in zip([""] + options, options) {
-      let parts = option.split(separator: "=", maxSplits: 1)
-      guard let value = parts.last, !value.hasPrefix("-") else { continue }
-      if Secrets.isName(parts.count == 2 ? String(parts[0]) : previous) || value.count >= 16 {
-        Secrets.add(String(value))
-      }
+    for (previous, option) in zip([""] + options, options) where !option.hasPrefix("-") || option.contains("=") {
+      let parts = option.split(separator: "=", maxSplits: 1).map(String.init)
+      if Secrets.isName(parts.count == 2 ? parts[0] : previous) { Secrets.add(parts.last ?? "") }
     }
   }
 
@@ -42,7 +38,7 @@ package struct CommandAdapter: ClusterAdapter {
   /// - Throws: if a unit of systemd could be another process than the member that is meant.
   package func validate(_ members: [ClusterStatus.Member], behind gateways: [LoadTarget]) throws(DrillError) {
     guard supervisor == .systemd else { return }
-    guard Set(members.map { command(.stop, $0, options: options) }).count == members.count else {
+    guard Set(members.map { command(.stop, $0) }).count == members.count else {
       throw DrillError("the systemd adapter needs one node and one gateway on a machine at most")
     }
     guard gateways.allSatisfy(\.host.isLoopback) || !members.contains(where: \.host.isLoopback) else {
@@ -50,40 +46,44 @@ package struct CommandAdapter: ClusterAdapter {
     }
   }
 
-  /// For reports. It leaves out the options, which may be secret.
   package func describe(_ action: ProcessAction, _ member: ClusterStatus.Member) -> String {
-    commandLine(action, member, options: options.isEmpty ? [] : ["…"])
+    withoutOptions(commandLine(action, member))
   }
 
-  package func commandLine(_ action: ProcessAction, _ member: ClusterStatus.Member, options: [String]? = nil) -> String
-  {
-    command(action, member, options: options ?? self.options)?.joined(separator: " ") ?? "Kubernetes starts it again"
+  package func commandLine(_ action: ProcessAction, _ member: ClusterStatus.Member) -> String {
+    command(action, member)?.joined(separator: " ") ?? "Kubernetes starts it again"
+  }
+
+  /// For reports: any option may be a secret.
+  private func withoutOptions(_ line: String) -> String {
+    options.isEmpty ? line : line.replacing(" \(options.joined(separator: " ")) ", with: " … ", maxReplacements: 1)
   }
 
   package func perform(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
-    try await output { command(action, member, options: $0) }
+    if let command = command(action, member) { try await output(of: command) }
   }
 
   package func query(_ query: ProcessQuery, _ member: ClusterStatus.Member) async throws -> String {
-    try await output { [name] + $0 + [query.rawValue, member.name] }
+    try await output(of: [name] + options + [query.rawValue, member.name])
   }
 
-  package func use(program: String) async throws { try await output { [name] + $0 + ["use", program] } }
+  package func use(program: String) async throws { try await output(of: [name] + options + ["use", program]) }
 
   package func runOnStore(_ command: [String]) async throws -> CommandResult {
     try await CommandResult(of: [name] + options + ["run"] + command)
   }
 
-  /// - Parameter command: with these options; nil if there is nothing to do.
   @discardableResult
-  private func output(of command: ([String]) -> [String]?) async throws -> String {
-    guard let words = command(options), let shown = command(options.isEmpty ? [] : ["…"]) else { return "" }
-    let result = try await CommandResult(of: words)
-    guard result.exit == .code(0) else { throw DrillError("`\(shown.joined(separator: " "))` \(result.summary)") }
-    return result.output
+  private func output(of command: [String]) async throws -> String {
+    let result = try await CommandResult(of: command)
+    if result.exit == .code(0) { return result.output }
+    // It may print its arguments.
+    let values = options.compactMap { $0.split(separator: "=", maxSplits: 1).last }.filter { $0.count >= 12 }
+    let summary = values.reduce(result.summary) { $0.replacing($1, with: "[redacted]") }
+    throw DrillError("`\(withoutOptions(command.joined(separator: " ")))` \(summary)")
   }
 
-  private func command(_ action: ProcessAction, _ member: ClusterStatus.Member, options: [String]) -> [String]? {
+  private func command(_ action: ProcessAction, _ member: ClusterStatus.Member) -> [String]? {
     switch supervisor {
     case .systemd:
       let remote = member.host.isLoopback ? [] : ["--host=\(member.host)"]

@@ -30,7 +30,8 @@ extension DrillCommand {
         if entry.skipReason == nil {
           try await run(drill, runner, setup, into: &entry) { StatusLine.drill.show("\(name): \($0)") }
         }
-      } catch _ where Task.isCancelled {
+      } catch  where Task.isCancelled {
+        if !(error is CancellationError) { StatusLine.drill.say("\(error)") }
         entry.skipReason = "interrupted"
       } catch {
         guard report.drills.contains(where: { $0.verdict != nil }) else {

@@ -60,7 +60,7 @@ struct DrillCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "Fail if a room responds to no operation for longer, or a step of a whole order waits longer.",
+      "Fail if an operation or a step of a whole order waits longer.",
       valueName: "seconds"))
   var maxStall: Double?
 
@@ -158,8 +158,8 @@ struct DrillCommand: AsyncParsableCommand {
         (json, { try ReportFiles.json(verdict) }),
         (reports.junit, { Data(verdict.junit(suite: "drill \(name)").utf8) }),
         (html, { Data(verdict.page(name: name, date: date, comparison: comparison).utf8) }),
-        (history, { result.histories.reduce(into: Data()) { $0 += Data($1.lines(since: result.start).utf8) } }),
       ], status: .drill)
+    if let history { try write(result, to: history) }
     if !result.verdict.isPassed { throw ExitCode(1) }
   }
 
@@ -205,6 +205,14 @@ struct DrillCommand: AsyncParsableCommand {
       target.tokens = tokens
       return load.target(at: target)
     }
+  }
+
+  private func write(_ result: DrillRunner.Result, to path: String) throws {
+    guard FileManager.default.createFile(atPath: path, contents: nil),
+      let file = FileHandle(forWritingAtPath: path)
+    else { throw CocoaError(.fileWriteUnknown) }
+    for room in result.histories { try file.write(contentsOf: Data(room.lines(since: result.start).utf8)) }
+    try file.close()
   }
 
   static func tell(second: Double, issued: Int, unanswered: Int, prefix: String = "") {

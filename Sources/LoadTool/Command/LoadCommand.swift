@@ -74,7 +74,7 @@ struct RunLoadCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "For the kind orders: find the highest rate at which the p99 from final to desk, and that of all waits, is at most this.",
+      "For the kind orders: find the highest rate at which the p99 from final to desk, and that of each step's wait, is at most this.",
       valueName: "milliseconds"))
   var findRate: Double?
 
@@ -169,8 +169,7 @@ struct RunLoadCommand: AsyncParsableCommand {
     do {
       return try await body()
     } catch {
-      try Task.checkCancellation()
-      StatusLine(command: command).say("\(error)")
+      if !(error is CancellationError) { StatusLine(command: command).say("\(error)") }
       throw ExitCode(2)
     }
   }

@@ -34,7 +34,11 @@ enum ReportFiles {
 
   private static func write(_ data: Data, to path: String) throws {
     if path == "-" { return try FileHandle.standardOutput.write(contentsOf: data) }
-    // An atomic write would replace a device or a pipe, and needs the right to change the folder.
-    try data.write(to: URL(fileURLWithPath: path), options: FileManager.default.fileExists(atPath: path) ? [] : .atomic)
+    // An atomic write would replace a link, a device or a pipe, and needs the right to change the folder.
+    let (url, files) = (URL(fileURLWithPath: path), FileManager.default)
+    var status = stat()
+    let isSpecial = lstat(path, &status) == 0 && status.st_mode & S_IFMT != S_IFREG
+    let isAtomic = !isSpecial && files.isWritableFile(atPath: url.deletingLastPathComponent().path)
+    try data.write(to: url, options: isAtomic ? .atomic : [])
   }
 }

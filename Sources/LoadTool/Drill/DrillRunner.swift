@@ -52,9 +52,9 @@ package struct DrillRunner: Sendable {
     probe.scenario.quietRooms = 0
     probe.scenario.patienceSeconds = max(scenario.patienceSeconds, 10)
     let measured = try await probe.withWorkers { worker, _, _ in
-      try await Self.setUp(worker)
+      try await worker.finishSetUp()
       let rate = try await worker.eventLoop.flatSubmit { worker.value.measureCapacity() }.get()
-      let limits = try await worker.eventLoop.submit { worker.value.rateLimits.sorted() }.get()
+      let limits = try await worker.call { $0.rateLimits.sorted() }
       guard limits.isEmpty else {
         throw LoadFailure.setup("a rate limit hides the capacity: \(RateLimit.remedy(for: limits))")
       }
@@ -78,8 +78,15 @@ package struct DrillRunner: Sendable {
     return try await withEventLoops(orders == nil ? 1 : 2) { group in
       var dialings: [LoadDialing] = []
       for gateway in gateways { dialings.append(try await LoadDialing(gateway)) }
-      let worker = try await makeWorker(on: group.next(), dialings)
-      let orders = try await makeOrderWorker(on: group.next(), dialings)
+      let worker = try await NIOLoopBound(on: group.next()) { [scenario, dialings] in
+        DrillWorker(scenario: scenario, gateways: dialings, eventLoop: $0)
+      }
+      var orders: NIOLoopBound<OrderWorker>?
+      if let scenario = self.orders {
+        orders = try await NIOLoopBound(on: group.next()) { [dialings] in
+          OrderWorker(scenario: scenario, gateways: dialings, eventLoop: $0)
+        }
+      }
       do {
         let result = try await body(worker, orders, dialings)
         try await close(worker, orders)
@@ -102,40 +109,20 @@ package struct DrillRunner: Sendable {
   }
 
   private func close(_ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?) async throws {
-    if let orders { try await orders.eventLoop.flatSubmit { orders.value.closeAll() }.get() }
-    try await worker.eventLoop.flatSubmit { worker.value.closeAll() }.get()
-  }
-
-  private func makeOrderWorker(
-    on eventLoop: any EventLoop, _ dialings: [LoadDialing]
-  ) async throws -> NIOLoopBound<OrderWorker>? {
-    guard let orders else { return nil }
-    return try await eventLoop.submit {
-      NIOLoopBound(OrderWorker(scenario: orders, gateways: dialings, eventLoop: eventLoop), eventLoop: eventLoop)
-    }.get()
-  }
-
-  private func makeWorker(
-    on eventLoop: any EventLoop, _ dialings: [LoadDialing]
-  ) async throws -> NIOLoopBound<DrillWorker> {
-    try await eventLoop.submit { [scenario] in
-      let worker = DrillWorker(scenario: scenario, gateways: dialings, eventLoop: eventLoop)
-      return NIOLoopBound(worker, eventLoop: eventLoop)
-    }.get()
+    try await orders?.begin { $0.closeAll() }.get()
+    try await worker.begin { $0.closeAll() }.get()
   }
 
   private func run(
     _ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?, _ dialings: [LoadDialing],
     during faults: @Sendable () async throws -> FaultReport
   ) async throws -> Result {
-    let eventLoop = worker.eventLoop
-    try await Self.setUp(worker)
-    try await Self.setUp(orders)
+    try await worker.finishSetUp()
+    try await orders?.finishSetUp()
     let start = Self.now
-    try await Self.onBoth(worker, orders) { worker, eventLoop in
-      worker.tally.waits.keepsSlowWaits = true
-      worker.start(LoadWindow(start: start, end: .max), on: eventLoop)
-    }
+    try await orders?.call { $0.tally.waits.keepsSlowWaits = true }
+    try await orders?.start(LoadWindow(start: start, end: .max))
+    try await worker.start(LoadWindow(start: start, end: .max))
     let watch = OwnershipWatch(cluster: ClusterStatusClient(gateways: dialings), start: start)
     let (report, ownership) = try await withThrowingTaskGroup(of: [OwnershipMoment].self) { group in
       group.addTask {
@@ -151,59 +138,35 @@ package struct DrillRunner: Sendable {
       group.cancelAll()
       return (report, try await group.reduce([], +))
     }
-    if let orders { try await orders.eventLoop.submit { orders.value.stop() }.get() }
-    try await eventLoop.submit { worker.value.stop() }.get()
     let loadEnd = Self.now
-    try await Self.onBoth(worker, orders) { worker, _ in worker.tally.waits.window.end = loadEnd }
-    try await eventLoop.flatSubmit { worker.value.drain() }.getUnlessCancelled(grace: Self.grace)
+    try await orders?.call {
+      $0.stop()
+      $0.tally.waits.window.end = loadEnd
+    }
+    try await worker.begin {
+      $0.stop()
+      $0.tally.waits.window.end = loadEnd
+      return $0.drain()
+    }.getUnlessCancelled(grace: Self.grace)
     let end = Self.now
-    try await eventLoop.submit { worker.value.tally.waits.close(at: end) }.get()
+    var waits = try await worker.call { $0.closeWaits() }
     // The last parties come first: reading the journals is a load of its own.
-    if let orders {
-      try await orders.eventLoop.flatSubmit { orders.value.drain() }.getUnlessCancelled(grace: Self.grace)
-    }
-    let tallies = try await Self.onBoth(worker, orders) { worker, _ in
-      worker.tally.waits.close()
-      return worker.tally.waits
-    }
-    if Task.isCancelled { try await Self.interrupt(orders) }
-    try await eventLoop.flatSubmit { worker.value.readAll() }.getUnlessCancelled(grace: Self.grace)
-    let (histories, errors) = try await eventLoop.submit { (worker.value.histories, worker.value.errors) }.get()
+    try await orders?.begin { $0.drain() }.getUnlessCancelled(grace: Self.grace)
+    if let more = try await orders?.call({ $0.closeWaits() }) { waits.add(more, withRates: false) }
+    if Task.isCancelled { try await orders?.begin { $0.interrupt() }.get() }
+    try await worker.begin { $0.readAll() }.getUnlessCancelled(grace: Self.grace)
+    let (histories, errors, rateLimits) = try await worker.call { ($0.histories, $0.errors, $0.rateLimits.sorted()) }
     var verdict = DrillVerdict(
-      on: histories, waits: tallies.dropFirst().reduce(into: tallies[0]) { $0.add($1, withRates: false) },
-      faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits, isInterrupted: Task.isCancelled)
-    verdict.rateLimits = try await eventLoop.submit { worker.value.rateLimits.sorted() }.get()
+      on: histories, waits: waits, faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits,
+      isInterrupted: Task.isCancelled)
+    verdict.rateLimits = rateLimits
     verdict.ownership = ownership
     (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
     verdict.ordersPerSecond = self.orders?.ordersPerSecond
     verdict.deployment = await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
-    if let orders { verdict.add(orders: try await orders.eventLoop.submit { orders.value.verdict }.get()) }
+    verdict.add(orders: try await orders?.call { $0.verdict })
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)
-  }
-
-  private static func setUp(_ worker: NIOLoopBound<some LoadWorking>?) async throws {
-    guard let worker else { return }
-    try await worker.eventLoop.flatSubmit { worker.value.setUp() }.getUnlessCancelled()
-    guard Task.isCancelled else { return }
-    try await interrupt(worker)
-    throw CancellationError()
-  }
-
-  private static func interrupt(_ worker: NIOLoopBound<some LoadWorking>?) async throws {
-    guard let worker else { return }
-    try await worker.eventLoop.flatSubmit { worker.value.interrupt() ?? worker.eventLoop.makeSucceededVoidFuture() }
-      .get()
-  }
-
-  @discardableResult
-  private static func onBoth<Value: Sendable>(
-    _ worker: NIOLoopBound<DrillWorker>, _ orders: NIOLoopBound<OrderWorker>?,
-    _ body: @escaping @Sendable (any LoadWorking, any EventLoop) -> Value
-  ) async throws -> [Value] {
-    let first = try await worker.eventLoop.submit { body(worker.value, worker.eventLoop) }.get()
-    guard let orders else { return [first] }
-    return [first, try await orders.eventLoop.submit { body(orders.value, orders.eventLoop) }.get()]
   }
 
   /// Waits until no step was slow for as long as a recovery needs, or until the timeout or a cancellation.
@@ -212,9 +175,10 @@ package struct DrillRunner: Sendable {
   ) async throws {
     let start = Self.now
     while Double(Self.now - start) / 1e9 < timeoutSeconds {
-      let lastSlow = try await Self.onBoth(worker, orders) { worker, _ in worker.tally.waits.lastSlow(at: Self.now) }
+      let ofOrders = try await orders?.call { $0.tally.waits.lastSlow(at: Self.now) } ?? 0
+      let lastSlow = max(start, ofOrders, try await worker.call { $0.tally.waits.lastSlow(at: Self.now) })
       // Steps that were due at the end of that time must have had their chance to be slow.
-      if Self.now > lastSlow.reduce(start, max) + DrillVerdict.Mark.normalService + DrillVerdict.slow { return }
+      if Self.now > lastSlow + DrillVerdict.Mark.normalService + DrillVerdict.slow { return }
       do { try await Task.sleep(for: .milliseconds(20)) } catch { return }
     }
   }
@@ -230,7 +194,7 @@ package struct DrillRunner: Sendable {
   private func tell(_ worker: NIOLoopBound<DrillWorker>, since start: UInt64) async throws {
     guard let progress else { return }
     while !Task.isCancelled {
-      let now = try await worker.eventLoop.submit { worker.value.progress }.get()
+      let now = try await worker.call { $0.progress }
       progress(Double(Self.now - start) / 1e9, now.issued, now.unanswered)
       try await Task.sleep(for: .seconds(1))
     }

@@ -28,45 +28,6 @@ package enum LoadProgress: Sendable {
   case draining
 }
 
-/// One event loop's share of a workload. All calls must be on that loop.
-protocol LoadWorking: AnyObject, SendableMetatype {
-  var tally: LoadTally { get set }
-  /// How much of the setup is done.
-  var readiness: (ready: Int, all: Int) { get }
-  func setUp() -> EventLoopFuture<Void>
-  /// - Parameter window: the measured time. The load may begin earlier, and ends with the window.
-  func run(_ window: LoadWindow)
-  /// Waits for outstanding responses. Missing ones are counted as errors.
-  func drain() -> EventLoopFuture<Void>
-  /// Ends an unfinished `setUp` or `drain` that `closeAll` would not end.
-  func interrupt() -> EventLoopFuture<Void>?
-  func closeAll() -> EventLoopFuture<Void>
-  /// What has become of whole orders, after `drain` or `interrupt`.
-  var verdict: OrderVerdict? { get }
-}
-
-extension LoadWorking {
-  var verdict: OrderVerdict? { nil }
-
-  func interrupt() -> EventLoopFuture<Void>? { nil }
-
-  /// Runs the load, and measures its waits and the lag of its event loop.
-  func start(_ window: LoadWindow, on eventLoop: any EventLoop) {
-    tally.waits.window = window
-    _ = tally.waits.tick()
-    eventLoop.repeatedly(every: .nanoseconds(Int64(WaitTally.tickNanoseconds))) { self.tally.waits.tick() }
-    run(window)
-  }
-}
-
-/// The measured time, in nanoseconds of the machine's uptime.
-struct LoadWindow: Sendable {
-  var start: UInt64
-  var end: UInt64
-
-  func contains(_ time: UInt64) -> Bool { time >= start && time < end }
-}
-
 /// Runs a workload against a server.
 package struct LoadRunner: Sendable {
   package let workload: Workload
@@ -134,8 +95,7 @@ package struct LoadRunner: Sendable {
     try await withEventLoops(loops) { group in
       var workers: [NIOLoopBound<Worker>] = []
       for (index, eventLoop) in Array(group.makeIterator()).enumerated() {
-        workers.append(
-          try await eventLoop.submit { NIOLoopBound(make(index, eventLoop), eventLoop: eventLoop) }.get())
+        workers.append(try await NIOLoopBound(on: eventLoop) { make(index, $0) })
       }
       let measuring = Measuring(runner: self, workers: workers, warmup: warmup, connections: connections)
       do {
@@ -167,9 +127,7 @@ private struct Measuring<Worker: LoadWorking> {
     let start = NIODeadline.now().uptimeNanoseconds + UInt64(warmup * 1e9)
     var seconds = runner.workload.parameters.measuredSeconds
     let window = LoadWindow(start: start, end: start + UInt64(seconds * 1e9))
-    for worker in workers {
-      try await worker.eventLoop.submit { worker.value.start(window, on: worker.eventLoop) }.get()
-    }
+    for worker in workers { try await worker.start(window) }
     if warmup > 0 { runner.progress?(.warmingUp) }
     await sleep(until: window.start)
     let startedAt = Date().timeIntervalSince1970
@@ -181,7 +139,7 @@ private struct Measuring<Worker: LoadWorking> {
       seconds = min(seconds, (Double(max(DrillRunner.now, start) - start) / 1e6).rounded() / 1000)
     } else {
       runner.progress?(.draining)
-      try await onAll(unlessCancelled: true) { $0.drain() }
+      for drained in workers.map({ $0.begin { $0.drain() } }) { try await drained.getUnlessCancelled() }
     }
     let isInterrupted = Task.isCancelled
     try await onAll {
@@ -190,10 +148,9 @@ private struct Measuring<Worker: LoadWorking> {
     }
 
     var tally = LoadTally()
-    for worker in workers { tally.add(try await worker.eventLoop.submit { worker.value.tally }.get()) }
+    for worker in workers { tally.add(try await worker.call { $0.tally }) }
     if !target.processIDs.isEmpty, serverAtEnd == nil { tally.errors.note("a server process ended during the run") }
-    var orders: OrderVerdict?
-    if let worker = workers.first { orders = try await worker.eventLoop.submit { worker.value.verdict }.get() }
+    let orders = try await workers.first?.call { $0.verdict }
     for objection in orders?.objections ?? [] { tally.errors.note(objection) }
     var server: LoadReport.Server?
     if let before, let serverAtStart, let serverAtEnd {
@@ -224,12 +181,8 @@ private struct Measuring<Worker: LoadWorking> {
           try await tellReadiness()
         }
       }
-      try await onAll(unlessCancelled: true) { $0.setUp() }
+      for (worker, setup) in workers.map({ ($0, $0.begin { $0.setUp() }) }) { try await worker.finishSetUp(setup) }
       group.cancelAll()
-    }
-    if Task.isCancelled {
-      try await onAll { $0.interrupt() }
-      throw CancellationError()
     }
     guard let connections else { return nil }
     let seconds = Double((NIODeadline.now() - start).nanoseconds) / 1e9
@@ -245,7 +198,7 @@ private struct Measuring<Worker: LoadWorking> {
   private func tellReadiness() async throws {
     var (ready, all) = (0, 0)
     for worker in workers {
-      let readiness = try await worker.eventLoop.submit { worker.value.readiness }.get()
+      let readiness = try await worker.call { $0.readiness }
       (ready, all) = (ready + readiness.ready, all + readiness.all)
     }
     runner.progress?(.settingUp(ready: ready, of: all))
@@ -271,16 +224,12 @@ private struct Measuring<Worker: LoadWorking> {
 
   private func takeSecond() async throws -> LoadSecond {
     var second = LoadSecond()
-    for worker in workers { second.add(try await worker.eventLoop.submit { worker.value.tally.takeSecond() }.get()) }
+    for worker in workers { second.add(try await worker.call { $0.tally.takeSecond() }) }
     return second
   }
 
-  func onAll(unlessCancelled: Bool = false, _ body: @escaping @Sendable (Worker) -> EventLoopFuture<Void>?) async throws
-  {
-    let done = workers.map { worker in
-      worker.eventLoop.flatSubmit { body(worker.value) ?? worker.eventLoop.makeSucceededVoidFuture() }
-    }
-    for future in done { try await unlessCancelled ? future.getUnlessCancelled() : future.get() }
+  func onAll(_ body: @escaping @Sendable (Worker) -> EventLoopFuture<Void>?) async throws {
+    for done in workers.map({ $0.begin(body) }) { try await done.get() }
   }
 
   /// Returns early if the task is cancelled.

@@ -34,17 +34,11 @@ final class StormWorker: LoadWorking {
   /// Every client joins and adds a dish.
   func setUp() -> EventLoopFuture<Void> {
     eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(Int64(scenario.setupTimeoutSeconds * 1000))) {
-      self.becomeReady(.failure(LoadFailure.setup("\(self.clients.count - self.present) clients did not join")))
+      self.ready.fail(LoadFailure.setup("\(self.clients.count - self.present) clients did not join"))
     }
     waiting = clients[...]
     connectMore()
     return ready.futureResult
-  }
-
-  private func becomeReady(_ result: Result<Void, any Error>) {
-    guard !isReady else { return }
-    isReady = true
-    ready.completeWith(result)
   }
 
   private func connectMore() {
@@ -83,7 +77,7 @@ final class StormWorker: LoadWorking {
 
   func closeAll() -> EventLoopFuture<Void> {
     isClosing = true
-    becomeReady(.failure(LoadFailure.setup("given up")))
+    ready.fail(LoadFailure.setup("given up"))
     for client in clients { client.hangUp() }
     clients = []
     return eventLoop.makeSucceededVoidFuture()
@@ -94,7 +88,8 @@ final class StormWorker: LoadWorking {
   fileprivate func joined() {
     present += 1
     connecting -= 1
-    if present == clients.count { becomeReady(.success(())) }
+    isReady = present == clients.count
+    if isReady { ready.succeed() }
     connectMore()
   }
 
@@ -117,7 +112,7 @@ final class StormWorker: LoadWorking {
   fileprivate func failed(_ text: String) {
     guard !isClosing else { return }
     tally.errors.note(text)
-    becomeReady(.failure(LoadFailure.setup(text)))
+    ready.fail(LoadFailure.setup(text))
   }
 }
 

@@ -146,7 +146,6 @@ package actor FaultInjector {
         let detectedAt = try await cluster.waitForTakeover(from: node.name)
         // A freeze, a cut or a delay has landed when its command returns.
         let landedAt = (start...detectedAt).contains(lastActionAt) ? lastActionAt : start
-        report.moveLastMark(to: landedAt)
         record(.detected(millis: Int(detectedAt - landedAt) / 1_000_000))
       } catch is CancellationError {
         throw DrillError(untrue: claim)

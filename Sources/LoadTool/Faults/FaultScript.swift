@@ -20,7 +20,7 @@ package struct FaultScript: Sendable {
 
   /// Returns when the script has ended. If the task is cancelled, the script gets the signal, and must end its faults.
   package func run() async throws -> FaultReport {
-    // With a terminal it may ask for a password, and gets Ctrl-C itself. A second signal could end its cleanup.
+    // With a terminal it may ask for a password.
     let hasTerminal = FileHandle(forReadingAtPath: "/dev/tty") != nil
     let pipe = Pipe()
     let process = try Subprocess(
@@ -34,10 +34,7 @@ package struct FaultScript: Sendable {
         try await Task.sleep(for: .milliseconds(10))
       }
     } catch {
-      if !Self.isFromTerminal(signal()) { process.send(signal()) }
-      try await process.wait(killingAfter: CommandResult.defaultTimeout)
-      // For its last lines. A process that it has started may keep the pipe open.
-      try await Task { try await Task.sleep(for: .milliseconds(100)) }.value
+      try await Task { try await stop(process, hasTerminal: hasTerminal) }.value
       var report = output.report.withLock { $0 }
       if report.marks.last?.isHealing == false {
         report.ending = .unproven("the script has not reported the end of its fault, which may still last")
@@ -53,9 +50,23 @@ package struct FaultScript: Sendable {
     return report
   }
 
-  private static func isFromTerminal(_ signal: Int32) -> Bool {
-    guard signal != SIGTERM, let terminal = FileHandle(forReadingAtPath: "/dev/tty") else { return false }
-    return withExtendedLifetime(terminal) { tcgetpgrp(terminal.fileDescriptor) == getpgrp() }
+  private func stop(_ process: Subprocess, hasTerminal: Bool) async throws {
+    // The terminal has probably sent this signal to the script, too. A second one could end its cleanup.
+    let deadline = ContinuousClock.now + .seconds(hasTerminal && signal() != SIGTERM ? 10 : 0)
+    while process.exit == nil, .now < deadline { try await Task.sleep(for: .milliseconds(10)) }
+    // A shell runs its trap only after the command that it waits for.
+    let commands = hasTerminal && process.exit == nil ? Self.descendants(of: process.pid) : []
+    process.send(signal())
+    for pid in commands where getpgid(pid) == getpgrp() { kill(pid, signal()) }
+    try await process.wait(killingAfter: CommandResult.defaultTimeout)
+    // For its last lines. A process that it has started may keep the pipe open.
+    try await Task.sleep(for: .milliseconds(100))
+  }
+
+  private static func descendants(of pid: pid_t) -> [pid_t] {
+    // The file is missing if the process has just ended.
+    let children = (try? String(contentsOfFile: "/proc/\(pid)/task/\(pid)/children", encoding: .utf8)) ?? ""
+    return children.split(separator: " ").compactMap { pid_t($0) }.flatMap { [$0] + descendants(of: $0) }
   }
 
   private final class Output: Sendable {

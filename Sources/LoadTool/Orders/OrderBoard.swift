@@ -123,8 +123,8 @@ final class OrderBoard {
     tally.waits.begin(.desk, due: due)
   }
 
-  private func endDeskWait(of room: String) {
-    if let due = deskWaits[room]?.due.take() { tally.waits.end(.desk, due: due) }
+  func endDeskWait(of room: String, isFinished: Bool = true) {
+    if let due = deskWaits[room]?.due.take() { tally.waits.end(.desk, due: due, isFinished: isFinished) }
   }
 
   func receiverGot(webhook json: [UInt8]) {

@@ -209,7 +209,10 @@ extension OrderLoad {
     let room = host.seat.sessionId
     board.history.carts[room]?.finalizedAt = DrillRunner.now
     board.beginDeskWait(of: room, due: party.due, thinkTime: party.thinkTime)
-    try await timed(.place, party) { host.perform("finalize", "{}") }
+    do { try await timed(.place, party) { host.perform("finalize", "{}") } } catch {
+      board.endDeskWait(of: room, isFinished: false)
+      throw error
+    }
     board.history.carts[room]?.isFinal = true
     let told = scenario.fillsFirst ? [] : (guests[party.number] ?? []).map { $0.waitForFood() }
     var news = try await board.news(of: room) { $0.order != nil || $0.billToPayFirst != nil }.get()

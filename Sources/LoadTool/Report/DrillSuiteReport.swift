@@ -89,9 +89,9 @@ package struct DrillSuiteReport: Encodable, Sendable {
     for finding in findings { page.paragraph(finding, isWarning: true) }
     for skip in skips { page.paragraph(skip) }
     page.paragraph(
-      "Detection: from the fault until the cluster had noticed it. Longest stall: the longest time in which a room responded to "
-        + "nobody, or a step of a whole order waited. Recovery: until no step took over half a second. Lost: confirmed "
-        + "operations and orders that are missing."
+      "Detection: from the fault until the cluster had noticed it. Longest stall: the longest wait for an operation "
+        + "or a step of a whole order. Recovery: until none took over half a second. Lost: confirmed operations and orders "
+        + "that are missing."
     )
     if let first = verdicts.first {
       page.paragraph("Load of the first drill: \(first.clients) clients, \(first.loadSummary).")

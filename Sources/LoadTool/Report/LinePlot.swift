@@ -33,7 +33,7 @@ struct LinePlot {
   var marks: [Mark] = []
 
   private static let size = (width: 860.0, height: 300.0)
-  private static let frame = (left: 64.0, right: 12.0, top: 30.0, bottom: 42.0)
+  private static let frame = (left: 64.0, right: 24.0, top: 30.0, bottom: 42.0)
   /// These colors can be told apart with color blindness, too (Okabe and Ito).
   private static let colors = ["#0072b2", "#d55e00", "#009e73", "#cc79a7", "#56b4e9", "#e69f00", "#000000"]
 

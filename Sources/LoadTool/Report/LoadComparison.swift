@@ -38,7 +38,7 @@ package struct LoadComparison: Sendable {
   ]
   private static let keptPrefixes = [
     "latencies.", "server.", "setup.connectionsPer", "driver.", "orders.finalTo", "orders.stepMillis.",
-    "latencyMillis.", "stallMillis.", "waits.allMillis.",
+    "latencyMillis.", "stallMillis.", "waits.worstMillis.",
   ]
 
   /// The rows for a report: rates, counts, the p50 and p99 of latencies, and the longest stall and wait.
@@ -47,7 +47,7 @@ package struct LoadComparison: Sendable {
     let details = /^driver|^latencies\.finalToDesk|perOperation|\.(count|p999|mean|max)/
     return rows.filter {
       ($0.before, $0.after) != (0, 0)
-        && (!$0.figure.contains(details) || ["stallMillis.max", "waits.allMillis.max"].contains($0.figure))
+        && (!$0.figure.contains(details) || ["stallMillis.max", "waits.worstMillis.max"].contains($0.figure))
     }
   }
 

@@ -84,14 +84,14 @@ extension RateSearch {
     steps.map {
       [
         "\($0.ordersPerSecond) orders/s",
-        "p99 \($0.p99Millis) ms" + ($0.waitP99Millis.map { ", of all waits \($0) ms" } ?? ""),
+        "p99 \($0.p99Millis) ms" + ($0.waitP99Millis.map { ", of the worst step \($0) ms" } ?? ""),
         $0.isKept ? "kept" : $0.hasErrors ? "not kept: errors" : "not kept",
       ]
     }
   }
 
   package var conclusion: String {
-    let limit = "a p99 of \(p99Millis) ms from final to desk and of all waits"
+    let limit = "a p99 of \(p99Millis) ms from final to desk and of each step"
     return highestRate.map { "The highest rate that kept \(limit): \($0) orders/s" } ?? "No rate kept \(limit)"
   }
 

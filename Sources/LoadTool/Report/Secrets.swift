@@ -15,7 +15,8 @@ package enum Secrets {
   /// Whether a variable, option or parameter of this name probably holds a secret.
   static func isName(_ name: some StringProtocol) -> Bool {
     let name = name.lowercased()
-    return name.contains(/token|secret|pass|key|credential|signature|auth/) && !name.contains(/(file|path|sock)$/)
+    return name.contains(/(token|secret|pass(word|wd|phrase)?|key|credential|signature|auth(orization)?)s?($|[^a-z])/)
+      && !name.contains(/(file|path|sock|rate|_id)$/)
   }
 
   fileprivate static var longestFirst: [String] { known.withLock { $0 }.sorted { $0.count > $1.count } }
@@ -26,6 +27,20 @@ extension String {
   package var redacted: String {
     Secrets.longestFirst.reduce(self) { $0.replacing($1, with: "[redacted]") }
       .replacing(/:\/\/[^\s\/]{1,2000}@/, with: "://[redacted]@")
-      .replacing(/([\w.-]{1,64})=[^\s&"]+/) { Secrets.isName($0.1) ? "\($0.1)=[redacted]" : String($0.0) }
+      .replacing(/Bearer [^\s"']+/, with: "Bearer [redacted]")
+      .redactingValues
+  }
+
+  /// The value of a harmless name may itself have a secret one.
+  private var redactingValues: String {
+    var (result, rest) = ("", self[...])
+    while let sign = rest.firstIndex(of: "=") {
+      let name = String(rest[..<sign].reversed().prefix { $0.isLetter || $0.isNumber || "_-".contains($0) }.reversed())
+      result += rest[...sign]
+      rest = rest[sign...].dropFirst()
+      guard Secrets.isName(name), let value = rest.prefixMatch(of: /"[^"]*"|'[^']*'|[^\s&]+/) else { continue }
+      (result, rest) = (result + "[redacted]", rest[value.range.upperBound...])
+    }
+    return result + rest
   }
 }

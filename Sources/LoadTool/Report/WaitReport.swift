@@ -22,7 +22,8 @@ package struct WaitReport: Codable, Sendable {
   package var bottleneck: Bottleneck?
   package var generatorLagMillis: Double
   package var unfinished: Int
-  package private(set) var allMillis = Ranked()
+  /// The highest figures of any kind of step. Percentiles over all steps would hide a slow kind among the frequent ones.
+  package private(set) var worstMillis = Ranked()
   /// By the names of `LoadStep`, as are the histograms.
   package private(set) var stepMillis: [String: Ranked] = [:]
   package var timeline: [Second]
@@ -45,18 +46,21 @@ package struct WaitReport: Codable, Sendable {
     let hasStalled = hasLag && generatorLagMillis / 1000 > seconds / 100 && !histograms.isEmpty
     guard hasStalled || (target - offered) * 100 > target else { return }
     // The burst after a stall of the generator also queues at the server.
-    let isLagsFault = 2 * tally.lateByGenerator >= target - offered || hasLag && 2 * generatorLagMillis >= allMillis.max
+    let isLagsFault =
+      2 * tally.lateByGenerator >= target - offered || hasLag && 2 * generatorLagMillis >= worstMillis.max
     bottleneck = isGeneratorBusy || isLagsFault ? .generator : .server
   }
 
   mutating func add(_ more: [String: MergeableHistogram]) {
     histograms.merge(more, uniquingKeysWith: +)
-    (stepMillis, allMillis) = (histograms.mapValues(\.ranked), all.ranked)
+    stepMillis = histograms.mapValues(\.ranked)
+    worstMillis = stepMillis.values.reduce(Ranked()) {
+      Ranked(p50: max($0.p50, $1.p50), p99: max($0.p99, $1.p99), max: max($0.max, $1.max))
+    }
   }
 
   static func rounded(rate: Double) -> Double { rate < 10 ? (rate * 100).rounded() / 100 : Load.rounded(rate) }
 
-  private var all: MergeableHistogram { histograms.values.reduce(MergeableHistogram(), +) }
   private var hasLag: Bool { generatorLagMillis * 1e6 > Double(DrillVerdict.slow) }
 
   // MARK: For people
@@ -72,16 +76,18 @@ package struct WaitReport: Codable, Sendable {
   var sentence: String {
     let lag = hasLag && bottleneck != .generator ? " The generator stalled for \(duration(generatorLagMillis))." : ""
     guard let longest = steps.max(by: { $0.millis.max < $1.millis.max }) else { return "No step was measured." + lag }
-    let never = unfinished > 0 ? "; \(unfinished) steps never finished" : ""
-    return "Offered \(offered) \(unit) a second, achieved \(achievedPerSecond); the longest wait was "
-      + "\(duration(allMillis.max)) (\(longest.title)), and the p99 \(duration(allMillis.p99))\(never)." + lag
+    let never = unfinished > 0 ? "; \(unfinished) steps were unfinished" : ""
+    let onTime = bottleneck == nil ? "" : " on time"
+    return "Offered \(offered) \(unit) a second\(onTime), achieved \(achievedPerSecond); the longest wait was "
+      + "\(duration(worstMillis.max)) (\(longest.title)), and the \(p99Title) \(duration(worstMillis.p99))\(never)."
+      + lag
   }
 
   var mainFigures: [(title: String, value: String)] {
     guard !histograms.isEmpty else { return [] }
     return [
       ("offered \(unit)/s", offered), ("achieved \(unit)/s", "\(achievedPerSecond)"),
-      ("wait p99", duration(allMillis.p99)), ("longest wait", duration(allMillis.max)),
+      (p99Title, duration(worstMillis.p99)), ("longest wait", duration(worstMillis.max)),
     ]
   }
 
@@ -92,6 +98,7 @@ package struct WaitReport: Codable, Sendable {
     }
   }
 
+  private var p99Title: String { stepMillis.count > 1 ? "worst step's p99" : "p99" }
   private var offered: String { "\(offeredPerSecond)" + (targetPerSecond.map { " of \($0)" } ?? "") }
 
   private func duration(_ millis: Double) -> String {
@@ -119,12 +126,14 @@ package struct WaitReport: Codable, Sendable {
   }
 
   var percentilePlot: LinePlot? {
-    guard !histograms.isEmpty else { return nil }
+    guard let step = stepMillis.max(by: { $0.value.p99 < $1.value.p99 })?.key, let worst = histograms[step] else {
+      return nil
+    }
     // The x axis shows the slowest 1 in 10, 1 in 100, …
-    let points = LoadReport.Percentile.curve(of: all.hdrHistogram).filter { $0.percentile < 100 }
+    let points = LoadReport.Percentile.curve(of: worst.hdrHistogram).filter { $0.percentile < 100 }
       .map { (100 / (100 - $0.percentile), $0.micros / 1000) }
     return LinePlot(
       title: "Waits by percentile", xTitle: "percentile", yTitle: "ms", xScale: .logarithmic, yScale: .logarithmic,
-      xLabel: { LinePlot.percentile(oneIn: $0) }, lines: [LinePlot.Line(name: "all steps", points: points)])
+      xLabel: { LinePlot.percentile(oneIn: $0) }, lines: [LinePlot.Line(name: step, points: points)])
   }
 }

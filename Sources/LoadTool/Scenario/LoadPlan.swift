@@ -133,7 +133,7 @@ extension LoadReport {
 
 /// All numbers of a report, by their paths. Percentiles and means without samples are 0 in the JSON, and missing here.
 package struct LoadFigures: Sendable {
-  private static let means = ["bytesPerDelivery", "server.bytesPerConnection", "driver.cpuMicrosPerOperation"]
+  private static let means = ["bytesPerDelivery", "driver.cpuMicrosPerOperation"]
 
   package let values: [String: Double]
 
@@ -152,6 +152,7 @@ package struct LoadFigures: Sendable {
       }
     }
     add(try JSONSerialization.jsonObject(with: json), at: "")
+    if values["setup.connections"] == nil { values["server.bytesPerConnection"] = nil }
     self.values = values
   }
 

@@ -1,10 +1,10 @@
-/// The search for the highest rate of whole orders that keeps a p99 from final to desk, and of all waits. It doubles or halves the rate
+/// The search for the highest rate of whole orders that keeps a p99 from final to desk, and of each step. It doubles or halves the rate
 /// until it knows one that is kept and one that is not, and then tries between them. A step that was only
 /// too slow is repeated once.
 package struct RateSearch: Codable, Sendable, Equatable {
   package struct Step: Codable, Sendable, Equatable {
     package var ordersPerSecond: Double
-    /// From final to desk, and of all waits.
+    /// From final to desk, and of the worst step.
     package var p99Millis: Double
     package var waitP99Millis: Double?
     package var isKept: Bool
@@ -81,6 +81,8 @@ package struct RateSearch: Codable, Sendable, Equatable {
       do {
         // Errors count in the warm-up, too.
         if !search.steps.isEmpty || warmUpReport.errors.isEmpty { last = try await step(tried) }
+      } catch is CancellationError {
+        break
       } catch {
         failure = "the search has ended at \(tried.ordersPerSecond) orders/s: \(error)"
       }
@@ -95,14 +97,16 @@ package struct RateSearch: Codable, Sendable, Equatable {
     }
     var chosen = best ?? last
     (chosen.search, chosen.isInterrupted) = (search, Task.isCancelled)
-    if let failure, !Task.isCancelled { chosen.errors.note(failure) }
+    if let failure { chosen.errors.note(failure) }
+    // Such as a webhook that it could not delete.
+    if best != nil, last.isInterrupted == true { chosen.errors.add(last.errors) }
     return chosen
   }
 
   private mutating func note(_ report: LoadReport, rate: Double) -> Bool {
     guard let orders = report.orders else { return note(rate: rate, p99Millis: 0, shownPerSecond: 0, hasErrors: true) }
     return note(
-      rate: rate, p99Millis: orders.finalToDeskMillis.p99, waitP99Millis: report.waits?.allMillis.p99,
+      rate: rate, p99Millis: orders.finalToDeskMillis.p99, waitP99Millis: report.waits?.worstMillis.p99,
       shownPerSecond: orders.shownPerSecond, shed: orders.shed, hasErrors: !report.errors.isEmpty)
   }
 

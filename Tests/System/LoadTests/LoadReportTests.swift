@@ -100,7 +100,7 @@ struct LoadReportTests {
     #expect(abs(merged[.ownEcho].p50Micros / 4000 - 1) < 0.01 && abs(merged[.ownEcho].p99Micros / 8900 - 1) < 0.01)
     #expect(merged.timeline.map(\.operations) == [100, 100, 100] + repeatElement(1000, count: 7) + [900, 900, 900])
     #expect(merged.objections == ["1 errors"])
-    #expect(merged.waits?.achievedPerSecond == 800 && merged.waits?.allMillis.p99 == 8.9)
+    #expect(merged.waits?.achievedPerSecond == 800 && merged.waits?.worstMillis.p99 == 8.9)
   }
 
   @Test("reports of other times or kinds are not merged, nor one with itself")

@@ -10,6 +10,9 @@ struct SecretsTests {
     arguments: [
       ("postgres://asha:p%40ss@db/orders", "postgres://[redacted]@db/orders"),
       ("GET /r?v=2&token=ey.J&since=3: 502", "GET /r?v=2&token=[redacted]&since=3: 502"),
+      ("STORE=postgres://db/orders?password=a", "STORE=postgres://db/orders?password=[redacted]"),
+      (#"--from-literal=apiKey="a b" KEY_RATE=off"#, "--from-literal=apiKey=[redacted] KEY_RATE=off"),
+      ("Authorization: Bearer a.b", "Authorization: Bearer [redacted]"),
       ("psql password=a host=db", "psql password=[redacted] host=db"),
       (
         "--token-file=admin.token status=ready asha@example.org",

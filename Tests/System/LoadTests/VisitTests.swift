@@ -34,7 +34,7 @@ struct VisitTests {
   func silence() async throws {
     let (report, _) = try await run(prefix: "silent")
     #expect(report.operations == 0)
-    #expect(report.waits?.unfinished == 100 && report.waits?.allMillis.p50 ?? 0 > 4000)
+    #expect(report.waits?.unfinished == 100 && report.waits?.worstMillis.p50 ?? 0 > 4000)
     #expect(report.errors.samples.contains { $0.contains("saw no sync") }, "\(report.errors.samples)")
   }
 

@@ -35,8 +35,8 @@ struct WaitTests {
     let (start, length) = (1000 + seed * 7919 % 4000, 1000 + seed * 104_729 % 4000)
     let side: WaitReport.Bottleneck = seed % 2 == 0 ? .server : .generator
     let report = report(pausing: side, duringMillis: start..<start + length)
-    #expect(abs(report.allMillis.max - Double(length)) <= 10 && report.allMillis.p99 > Double(length) * 0.85)
-    #expect(report.timeline.map(\.maxMillis).max() == report.allMillis.max)
+    #expect(abs(report.worstMillis.max - Double(length)) <= 10 && report.worstMillis.p99 > Double(length) * 0.85)
+    #expect(report.timeline.map(\.maxMillis).max() == report.worstMillis.max)
     #expect(report.bottleneck == side && report.shortfall?.contains("because the \(side)") == true)
     #expect(report.targetPerSecond == 100 && report.achievedPerSecond == 100)
     #expect(abs(report.offeredPerSecond - (100 - Double(length - 500) / 100)) < 0.2)
@@ -55,7 +55,7 @@ struct WaitTests {
   @Test("steps that never finish count with the time that they have waited")
   func unfinished() {
     let report = report(pausing: .server, duringMillis: 8000..<30_000, isQueued: false)
-    #expect(report.unfinished == 200 && report.allMillis.max == 12_000 && report.achievedPerSecond == 80)
+    #expect(report.unfinished == 200 && report.worstMillis.max == 12_000 && report.achievedPerSecond == 80)
   }
 
   @Test("a step of the warm-up counts only if it lasts into the measured time, however long")
@@ -67,14 +67,25 @@ struct WaitTests {
       tally.end(.request, due: 0, at: end * Self.millisecond)
     }
     let report = WaitReport(tally, of: "requests", seconds: 1)
-    #expect(report.steps.map(\.count) == [1] && report.allMillis.max == 3_600_000)
+    #expect(report.steps.map(\.count) == [1] && report.worstMillis.max == 3_600_000)
+  }
+
+  @Test("a slow kind of step is not hidden by many quick ones")
+  func worstStep() {
+    var tally = WaitTally()
+    tally.window.start = 0
+    for (step, millis) in [(LoadStep.enter, 5000)] + repeatElement((.add, 10), count: 200) as [(LoadStep, UInt64)] {
+      tally.begin(step, due: 0)
+      tally.end(step, due: 0, at: millis * Self.millisecond)
+    }
+    #expect(WaitReport(tally, of: "orders", seconds: 1).worstMillis.p99 > 4900)
   }
 
   @Test("a run without a step has no figure")
   func nothing() throws {
     let report = WaitReport(WaitTally(), of: "operations", seconds: 0)
     #expect(report.sentence == "No step was measured." && report.plots(seconds: 0, marks: []).isEmpty)
-    #expect(try LoadFigures(of: report)["allMillis.p99"] == nil)
+    #expect(try LoadFigures(of: report)["worstMillis.p99"] == nil)
   }
 
   @Test("a point without neighbours is drawn")

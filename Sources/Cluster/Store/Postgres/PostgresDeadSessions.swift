@@ -47,7 +47,12 @@ enum PostgresDeadSessions {
   static func endHolder(of lock: Int64, idleFor idle: Duration, on connection: PostgresConnection)
     throws(PostgresFailure)
   {
-    _ = try connection.run(lockHolder, PostgresParameters([.integer(lock), .integer(idle.clampedMillis)]))
+    do {
+      _ = try connection.run(lockHolder, PostgresParameters([.integer(lock), .integer(idle.clampedMillis)]))
+    } catch {
+      // The role may lack the right. The server then ends the session itself, later.
+      if error.isConnectionLost { throw error }
+    }
   }
 
   /// Only of this role, database and application. It reads all sessions, so it is skipped if another process has just done it.

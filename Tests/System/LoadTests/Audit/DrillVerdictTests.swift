@@ -40,11 +40,15 @@ struct DrillVerdictTests {
 
   @Test("an interrupted drill neither passes nor fails for what it has not observed")
   func interrupted() {
+    var scene = AuditScene()
+    scene.views[0].append(.due(4))
+    scene.outcome.complaint = "the run has ended before it was read"
     let verdict = DrillVerdict(
-      on: [AuditScene().history], faults: FaultReport(), from: 0, to: second,
+      on: [scene.history], faults: FaultReport(), from: 0, to: second,
       limits: DrillLimits(maxRecoverySeconds: 8), isInterrupted: true)
     #expect(!verdict.isPassed && verdict.headline.hasPrefix("Interrupted: this report is partial. "))
-    #expect(verdict.checks.first { $0.name == "longest recovery" }?.outcome == .skipped)
+    let tested = verdict.checks.filter { $0.outcome != .skipped }
+    #expect(tested.map(\.name) == ["disconnects", "refused for good"] && tested.allSatisfy { $0.outcome == .passed })
   }
 
   @Test("a correct history with a proven fault passes")
