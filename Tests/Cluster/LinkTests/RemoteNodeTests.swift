@@ -2,6 +2,7 @@ import Membership
 import RoomCore
 import Rooms
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Link
@@ -171,6 +172,22 @@ struct RemoteNodeTests {
       Issue.record("\(line.requests)")
       return
     }
+  }
+
+  @Test("a request stops waiting for a node when its room has another owner, and not before")
+  func moved() async throws {
+    let (line, table) = (Line(), RoutingTable(me: NodeID("g/1"), local: nil) { .zero })
+    let remote = RemoteNode(line)
+    _ = table.add(remote)
+    let reply = Task { await remote.ask(RoomQuestion(), of: room) == nil }
+    try await eventually("the request") { remote.isInUse }
+    for (epoch, owner) in [(1, line.peer.node), (2, nil), (3, NodeID("other/1"))] as [(Int64, NodeID?)] {
+      #expect(remote.isInUse)
+      table.update([SlotRecord(slot: Slot(of: room), epoch: Epoch(epoch), owner: owner)])
+      table.abandonMovedRequests()
+    }
+    try #require(!remote.isInUse)
+    #expect(await reply.value)
   }
 
   @Test(

@@ -149,6 +149,8 @@ extension ClusterAgent {
       if state.governor?.isConcerned(with: slots) ?? true { state.isDecisionDue = true }
       return table.update(slots.map { state.swim.ownership[$0] })
     }
-    if isNew { link.ownersChanged(in: slots) }
+    guard isNew else { return }
+    link.ownersChanged(in: slots)
+    table.abandonMovedRequests()
   }
 }

@@ -118,6 +118,13 @@ package final class RoutingTable: RoomRouting {
     }
   }
 
+  /// Lets requests go to their room's next owner. The old one may wait for the store long after it was deposed.
+  func abandonMovedRequests() {
+    for (node, remote) in state.withLock({ $0.remotes }).sorted(by: { $0.key < $1.key }) {
+      remote.abandonRequests { owner(of: $0).node.map { $0 != node } ?? false }
+    }
+  }
+
   package func update(_ node: NodeID, isGone: Bool) {
     state.withLock { state in
       state.changedAt = clock()

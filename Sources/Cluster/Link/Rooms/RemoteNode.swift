@@ -12,6 +12,8 @@ package final class RemoteNode: RoomNode {
     var lastOpening: UInt64 = 0
     var readings: [UInt64: UnsafeContinuation<RoomReading?, Never>] = [:]
     var replies: [UInt64: UnsafeContinuation<RoomReply<AnyState>?, Never>] = [:]
+    /// The room of each of these.
+    var askedRooms: [UInt64: RoomID] = [:]
     /// The last number of a question or reading.
     var lastNumber: UInt64 = 0
     var isLost = false
@@ -124,23 +126,26 @@ package final class RemoteNode: RoomNode {
   }
 
   package func read(_ room: RoomID, for reader: ParticipantID?) async -> RoomReading? {
-    await answer(to: \.readings) { .read(number: $0, room: room, reader: reader) }
+    await answer(to: \.readings, of: room) { .read(number: $0, room: room, reader: reader) }
   }
 
   package func ask(_ question: RoomQuestion<AnyCommand>, of room: RoomID) async -> RoomReply<AnyState>? {
-    await answer(to: \.replies) { .ask(number: $0, room: room, question) }
+    await answer(to: \.replies, of: room) { .ask(number: $0, room: room, question) }
   }
 
   private typealias Waiting<Answer> = any WritableKeyPath<State, [UInt64: UnsafeContinuation<Answer?, Never>]>
     & Sendable
 
   /// Sends a frame with a new number, and waits for the answer with that number.
-  private func answer<Answer: Sendable>(to waiting: Waiting<Answer>, _ frame: (UInt64) -> PeerFrame) async -> Answer? {
+  private func answer<Answer: Sendable>(to waiting: Waiting<Answer>, of room: RoomID, _ frame: (UInt64) -> PeerFrame)
+    async -> Answer?
+  {
     await withUnsafeContinuation { continuation in
       let number = state.withLock { state -> UInt64? in
         guard !state.isLost else { return nil }
         state.lastNumber += 1
         state[keyPath: waiting][state.lastNumber] = continuation
+        state.askedRooms[state.lastNumber] = room
         return state.lastNumber
       }
       guard let number else { return continuation.resume(returning: nil) }
@@ -149,7 +154,19 @@ package final class RemoteNode: RoomNode {
   }
 
   private func finish<Answer: Sendable>(_ number: UInt64, _ waiting: Waiting<Answer>, _ answer: Answer?) {
-    state.withLock { $0[keyPath: waiting].removeValue(forKey: number) }?.resume(returning: answer)
+    state.withLock { state -> UnsafeContinuation<Answer?, Never>? in
+      let continuation = state[keyPath: waiting].removeValue(forKey: number)
+      if continuation != nil { state.askedRooms[number] = nil }
+      return continuation
+    }?.resume(returning: answer)
+  }
+
+  /// Stops waiting for responses of these rooms, as after a lost connection.
+  func abandonRequests(where hasMoved: (RoomID) -> Bool) {
+    for (number, room) in state.withLock({ $0.askedRooms }).sorted(by: { $0.key < $1.key }) where hasMoved(room) {
+      finish(number, \.readings, nil)
+      finish(number, \.replies, nil)
+    }
   }
 
   package func canOpen(_ room: RoomID) -> Bool { true }
