@@ -104,6 +104,15 @@ def test_what_would_fail_in_the_end_is_refused_before_the_run(arguments, status,
     assert (done.returncode, reason in done.stderr) == (status, True), done.stderr
 
 
+@pytest.mark.parametrize("command", [["load", "idle"], ["drill", "--seconds=1", "--patience=0"]])
+def test_a_run_that_cannot_begin_replaces_the_reports_of_the_last_one(command):
+    Path("report.xml").write_text("passed")
+    arguments = [BUILT, *command, f"--url=ws://127.0.0.1:{free_port()}", *REPORTS]
+    assert subprocess.run(arguments, capture_output=True, timeout=600, check=False).returncode == 2
+    assert '<failure message="Failed: the run could not be set up' in Path("report.xml").read_text()
+    assert "could not be set up" in Path("report.html").read_text()
+
+
 def test_a_party_that_outlasts_the_run_names_the_timeout(tmp_path):
     server = Server(tmp_path)
     settings = ["--set=ordersPerSecond=1", "--set=measuredSeconds=2", "--set=pauseSeconds=600"]

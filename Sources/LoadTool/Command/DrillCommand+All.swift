@@ -34,9 +34,8 @@ extension DrillCommand {
         if !(error is CancellationError) { StatusLine.drill.say("\(error)") }
         entry.skipReason = "interrupted"
       } catch {
-        guard report.drills.contains(where: { $0.verdict != nil }) else {
-          StatusLine.drill.say("\(error)")
-          throw ExitCode(2)
+        if report.drills.allSatisfy({ $0.verdict == nil }) {
+          try await reports.orExit(.drill, html: html) { throw error }
         }
         entry.error = "\(error)".redacted
       }

@@ -27,13 +27,13 @@ extension DrillCommand {
       StatusLine.drill.say("skipped: \(drill.rawValue): \(reason)")
       throw ExitCode(FaultScript.skipped)
     }
-    let steps = try await RunLoadCommand.orExit("drill") {
+    let steps = try await reports.orExit(.drill, html: html) {
       try await drill.steps(for: members(behind: runner), only: builtIn.member, setup: setup)
     }
     if builtIn.dryRun { return printPlan(steps, runner) }
     if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
     let began = Date()
-    let result = try await RunLoadCommand.orExit("drill") {
+    let result = try await reports.orExit(.drill, html: html) {
       try await run(drill, steps, runner, setup, log: StatusLine.drill.say)
     }
     try publish(result, began: began)

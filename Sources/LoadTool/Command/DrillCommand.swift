@@ -106,7 +106,7 @@ struct DrillCommand: AsyncParsableCommand {
       throw ValidationError("these options need a built-in drill: \(builtIn.given.joined(separator: ", "))")
     }
     let (runner, began) = (try makeRunner(for: nil), Date())
-    let result = try await RunLoadCommand.orExit("drill") {
+    let result = try await reports.orExit(.drill, html: html) {
       try await runLoad(runner, log: StatusLine.drill.say, during: faults)
     }
     try publish(result, began: began)

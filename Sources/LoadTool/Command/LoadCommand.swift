@@ -104,7 +104,9 @@ struct RunLoadCommand: AsyncParsableCommand {
     }
 
     try await cancellingOnSignal(.load) { [orders] in
-      var report = try await Self.orExit("load") {
+      let gateways = plan.workload.usesAllGateways ? targets : targets.suffix(1)
+      let deployment = await Deployment(fetchingFrom: gateways)
+      var report = try await output.reports.orExit(.load, html: output.html) {
         guard let orders, let findRate else { return try await run(plan.workload, targets) }
         return try await RateSearch.run(orders, p99Millis: findRate) { step in
           if !quiet { StatusLine.load.say("trying \(step.ordersPerSecond) orders/s") }
@@ -112,7 +114,7 @@ struct RunLoadCommand: AsyncParsableCommand {
         }
       }
       try report.judge(by: plan.thresholds)
-      report.deployment = await Deployment(fetchingFrom: plan.workload.usesAllGateways ? targets : targets.suffix(1))
+      report.deployment = Task.isCancelled ? deployment : await Deployment(fetchingFrom: gateways)
       let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
       try output.publish(report, name: name, about: plan.about)
     }
@@ -161,16 +163,6 @@ struct RunLoadCommand: AsyncParsableCommand {
     } catch {
       let kinds = Workload.names.joined(separator: ", ")
       throw ValidationError("\(scenario) cannot be read, and is not one of \(kinds): \(error.localizedDescription)")
-    }
-  }
-
-  /// Runs `body`. If it could not begin, prints the reason and exits with 2.
-  static func orExit<Report>(_ command: String, _ body: () async throws -> Report) async throws -> Report {
-    do {
-      return try await body()
-    } catch {
-      if !(error is CancellationError) { StatusLine(command: command).say("\(error)") }
-      throw ExitCode(2)
     }
   }
 }
@@ -245,7 +237,8 @@ struct RecordsKey: ParsableArguments {
     let key = try text
     return try urls.map { url in
       guard var target = LoadTarget(url: url) else {
-        throw ValidationError("'\(url.redacted)' is not of the form ws://HOST:PORT or wss://HOST:PORT")
+        throw ValidationError(
+          "'\(url.redacted)' is not of the form ws://HOST:PORT, or the same with wss, http or https")
       }
       target.recordsKey = key
       return target

@@ -15,8 +15,6 @@ package struct DrillRunner: Sendable {
 
   /// What a whole order costs: two processors serve about 13 a second, or else 10 000 operations.
   private static let operationsPerOrder = 800.0
-  /// After an interruption, for the last responses and again for the journals.
-  private static let grace = TimeAmount.seconds(5)
 
   package private(set) var scenario: DrillScenario
   /// Clients that lose their gateway connect to the next one.
@@ -119,6 +117,7 @@ package struct DrillRunner: Sendable {
   ) async throws -> Result {
     try await worker.finishSetUp()
     try await orders?.finishSetUp()
+    let deployment = await Deployment(fetchingFrom: gateways)
     let start = Self.now
     try await orders?.call { $0.tally.waits.keepsSlowWaits = true }
     try await orders?.start(LoadWindow(start: start, end: .max))
@@ -147,14 +146,15 @@ package struct DrillRunner: Sendable {
       $0.stop()
       $0.tally.waits.window.end = loadEnd
       return $0.drain()
-    }.getUnlessCancelled(grace: Self.grace)
+    }.getUnlessCancelled(grace: .seconds(1))
     let end = Self.now
     var waits = try await worker.call { $0.closeWaits() }
     // The last parties come first: reading the journals is a load of its own.
-    try await orders?.begin { $0.drain() }.getUnlessCancelled(grace: Self.grace)
+    try await orders?.begin { $0.drain() }.getUnlessCancelled()
     if let more = try await orders?.call({ $0.closeWaits() }) { waits.add(more, withRates: false) }
-    if Task.isCancelled { try await orders?.begin { $0.interrupt() }.get() }
-    try await worker.begin { $0.readAll() }.getUnlessCancelled(grace: Self.grace)
+    let cleanup = Task.isCancelled ? orders?.begin { $0.interrupt() } : nil
+    try await worker.begin { $0.readAll() }.getUnlessCancelled(grace: .seconds(3))
+    try await cleanup?.get()
     let (histories, errors, rateLimits) = try await worker.call { ($0.histories, $0.errors, $0.rateLimits.sorted()) }
     var verdict = DrillVerdict(
       on: histories, waits: waits, faults: report, from: start, to: end, loadEnd: loadEnd, limits: limits,
@@ -163,7 +163,7 @@ package struct DrillRunner: Sendable {
     verdict.ownership = ownership
     (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
     verdict.ordersPerSecond = self.orders?.ordersPerSecond
-    verdict.deployment = await Deployment(fetchingFrom: gateways)
+    verdict.deployment = Task.isCancelled ? deployment : await Deployment(fetchingFrom: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
     verdict.add(orders: try await orders?.call { $0.verdict })
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)

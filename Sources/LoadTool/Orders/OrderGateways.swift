@@ -12,6 +12,7 @@ final class OrderGateways {
   private let clients: [HTTP1Client]
   private let board: OrderBoard
   private(set) var isClosed = false
+  private(set) var responses = 0
 
   init(_ dialings: [LoadDialing], board: OrderBoard) {
     self.board = board
@@ -48,6 +49,7 @@ final class OrderGateways {
       if let affinity, attempts == 0 { request.path += "?affinity=\(affinity)" }
       client(gateway + attempts).send(request).assumeIsolated().whenComplete { [self] result in
         if case .success(let response) = result, !response.isWorthRetrying {
+          responses += 1
           if board.window.contains(began) {
             board.tally.record(.response, nanoseconds: DrillRunner.now - began, isMain: false)
           }

@@ -20,8 +20,8 @@ actor OrderLoad {
   private static let cartsAtOnce = 64
   /// Pushes have no numbers. They count as complete when none has come for this long.
   private static let pushSilence: UInt64 = 1_500_000_000
-  /// For deleting the leftovers of a run that is interrupted.
-  private static let cleanupTimeout = TimeAmount.seconds(10)
+  /// An interrupted run stops deleting its leftovers after this time without a response. Supervisors kill it after 10 s.
+  private static let cleanupTimeout = TimeAmount.seconds(3)
 
   let scenario: OrderScenario
   private let bound: NIOLoopBound<OrderBoard>
@@ -170,7 +170,12 @@ actor OrderLoad {
     board.history.isPartial = true
     dismissParties()
     let staff = ofStaff
-    board.eventLoop.assumeIsolated().scheduleTask(in: Self.cleanupTimeout) { _ = staff.closeAll() }
+    var responses = staff.responses
+    board.eventLoop.repeatedly(every: Self.cleanupTimeout) {
+      defer { responses = staff.responses }
+      if staff.responses == responses { _ = staff.closeAll() }
+      return !staff.isClosed
+    }
   }
 
   /// Completes the history after the last party.
@@ -196,7 +201,7 @@ actor OrderLoad {
       try await each(paths.count) { try await self.delete(paths[$0]) }
     } catch {
       let left = paths.filter(leftovers.contains).abridged.joined(separator: ", ")
-      board.history.errors.note("a webhook or a table of the run is left (\(left)): \(error)")
+      board.history.errors.note("a webhook or a table of the run may be left (\(left)): \(error)")
     }
     leftovers = []
   }

@@ -22,7 +22,7 @@ extension DrillVerdict {
   func addDetails(to page: inout HTMLPage) {
     page.paragraph("\(rooms) rooms, \(clients) clients, \(seconds) s; \(loadSummary)")
     page.table(limitChecks + checks.filter { $0.outcome == .failed && !limitChecks.contains($0) })
-    page.list(recoveries.map { "At \($0.second) s: \($0.summary)" })
+    page.list(recoveries.map { "\($0.isHealing ? "Healed" : "Fault") at \($0.second) s: \($0.summary)" })
     for plot in plots { page.plot(plot) }
 
     page.heading("Waits")

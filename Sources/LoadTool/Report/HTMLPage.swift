@@ -33,7 +33,9 @@ struct HTMLPage {
   }
 
   mutating func plot(_ plot: LinePlot) {
-    let marks = plot.marks.count > Self.maxNamedMarks ? [] : plot.marks.enumerated().map { " · \($0 + 1): \($1.text)" }
+    let marks =
+      plot.marks.count > Self.maxNamedMarks
+      ? [] : plot.marks.enumerated().map { " · \($0 + 1)\($1.isEnd ? " (end)" : ""): \($1.text)" }
     body.append(
       "<figure>\(plot.svg())<figcaption><b>\(plot.title.asHTML)</b>\(marks.joined().asHTML)</figcaption></figure>")
   }

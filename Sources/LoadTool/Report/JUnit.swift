@@ -8,6 +8,14 @@ extension RunReport {
   }
 }
 
+/// The page and the JUnit XML of a run that could not begin.
+package func failedStartReports(_ name: String, reason: String) -> (page: String, junit: String) {
+  let check = RunCheck(name: "verdict", outcome: .failed, value: "Failed: \(reason.redacted).")
+  var page = HTMLPage(name)
+  page.verdict(check.value, isPassed: false)
+  return (page.text, JUnit.document([JUnit.suite(name, checks: [check], seconds: 0, output: "")]))
+}
+
 enum JUnit {
   static func document(_ suites: [String]) -> String {
     #"<?xml version="1.0" encoding="UTF-8"?>"# + "\n<testsuites>\n\(suites.joined())</testsuites>\n"

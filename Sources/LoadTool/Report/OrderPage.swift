@@ -8,13 +8,11 @@ extension OrderVerdict {
   var shedClause: String { shed > 0 ? "; \(shed) parties were refused by load shedding" : "" }
 
   private var figures: [(title: String, value: String)] {
-    let steps = LoadStep.allCases.compactMap { step in stepMillis[step.rawValue].map { ("step: \(step)", $0.inMillis) }
-    }
     let rates = [
       ("reached the desks", "\(shownPerSecond) orders/s, \(eventsPerSecond) events/s"),
       ("final to desk", finalToDeskMillis.inMillis),
     ]
-    return counts + rates + shedding + webhookRow.map { ($0.title, $0.millis.inMillis) } + steps + traffic
+    return counts + rates + shedding + webhookRow.map { ($0.title, $0.millis.inMillis) } + traffic
   }
 
   var webhookRow: [(title: String, count: UInt64?, millis: Ranked)] {
@@ -91,7 +89,7 @@ extension RateSearch {
   }
 
   package var conclusion: String {
-    let limit = "a p99 of \(p99Millis) ms from final to desk and of each step"
+    let limit = "a p99 of \(p99Millis) ms from final to desk and of each step" + (isPartial == true ? " so far" : "")
     return highestRate.map { "The highest rate that kept \(limit): \($0) orders/s" } ?? "No rate kept \(limit)"
   }
 

@@ -15,7 +15,8 @@ package enum Secrets {
   /// Whether a variable, option or parameter of this name probably holds a secret.
   static func isName(_ name: some StringProtocol) -> Bool {
     let name = name.lowercased()
-    return name.contains(/(token|secret|pass(word|wd|phrase)?|key|credential|signature|auth(orization)?)s?($|[^a-z])/)
+    return name.contains(
+      /(token|secret|pass(word|wd|phrase)?|key|credential|signature|webhook|dsn|auth(orization)?)s?($|[^a-z])/)
       && !name.contains(/(file|path|sock|rate|_id)$/)
   }
 

@@ -12,6 +12,7 @@ package struct ClusterStatusClient: Sendable {
   package func fetch() async throws -> ClusterStatus {
     var failure = "there is no gateway"
     for gateway in gateways {
+      try Task.checkCancellation()
       do { return try await fetch(from: gateway) } catch { failure = "\(gateway.target.url): \(error)" }
     }
     throw DrillError("GET /v1/cluster failed at \(failure)")

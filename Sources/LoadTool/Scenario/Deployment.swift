@@ -10,8 +10,8 @@ package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible
 
   package init(fetchingFrom targets: [LoadTarget]) async {
     urls = targets.map(\.url)
-    // A proxy may hide the route, and other servers have none. A task of its own also serves a run that is interrupted.
-    let members = (try? await Task { try await ClusterStatusClient(targets).fetch() }.value)?.members ?? []
+    // A proxy may hide the route, and other servers have none.
+    let members = (try? await ClusterStatusClient(targets).fetch())?.members ?? []
     versions = Set(members.compactMap(\.figures?.version)).sorted()
     hasDebugBuild = members.contains { $0.figures?.isDebugBuild == true }
   }

@@ -24,6 +24,7 @@ package struct RateSearch: Codable, Sendable, Equatable {
   package private(set) var steps: [Step] = []
   /// Nil if no rate was kept.
   package private(set) var highestRate: Double?
+  private(set) var isPartial: Bool?
 
   package init(p99Millis: Double) { self.p99Millis = p99Millis }
 
@@ -95,11 +96,10 @@ package struct RateSearch: Codable, Sendable, Equatable {
       tried.roomPrefix = "\(scenario.roomPrefix).\(search.steps.count + 1)"
       if isBroken || next == nil || tried.complaint != nil { break }
     }
-    var chosen = best ?? last
+    var chosen = Task.isCancelled ? last : best ?? last
+    search.isPartial = Task.isCancelled || failure != nil
     (chosen.search, chosen.isInterrupted) = (search, Task.isCancelled)
     if let failure { chosen.errors.note(failure) }
-    // Such as a webhook that it could not delete.
-    if best != nil, last.isInterrupted == true { chosen.errors.add(last.errors) }
     return chosen
   }
 

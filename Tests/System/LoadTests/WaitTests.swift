@@ -74,9 +74,9 @@ struct WaitTests {
   func worstStep() {
     var tally = WaitTally()
     tally.window.start = 0
-    for (step, millis) in [(LoadStep.enter, 5000)] + repeatElement((.add, 10), count: 200) as [(LoadStep, UInt64)] {
+    for step in [LoadStep.enter] + repeatElement(.add, count: 200) {
       tally.begin(step, due: 0)
-      tally.end(step, due: 0, at: millis * Self.millisecond)
+      tally.end(step, due: 0, at: (step == .enter ? 5000 : 10) * Self.millisecond)
     }
     #expect(WaitReport(tally, of: "orders", seconds: 1).worstMillis.p99 > 4900)
   }
