@@ -71,6 +71,41 @@ def test_a_load_that_is_interrupted_while_the_server_hangs_counts_the_unfinished
     assert report["waits"]["worstMillis"]["max"] > 1000
 
 
+@pytest.mark.parametrize("kind", ["rush", "visits"])
+def test_a_step_whose_connection_is_refused_waits_until_the_end(server, kind):
+    rate = {"rush": "ordersPerSecond", "visits": "visitsPerSecond"}[kind]
+    server.kill()
+    with start(server, "load", kind, "--set=measuredSeconds=3", f"--set={rate}=2") as tool:
+        assert tool.wait(300) == 1
+    assert json.loads(Path("report.json").read_text())["waits"]["worstMillis"]["max"] > 2000
+
+
+def test_a_load_that_is_interrupted_in_its_setup_deletes_its_webhooks(server):
+    settings = ["--set=roomPrefix=r", "--set=restaurants=1", "--set=desksPerRestaurant=100"]
+    server.ask("PUT", "/v1/tenants/r-1", {"name": "r-1"})
+    with start(server, "load", "orders", *ORDERS, *settings, "--set=measuredSeconds=3600") as tool:
+        tool.wait_until(lambda: server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"])
+        tool.send_signal(signal.SIGTERM)
+        assert tool.wait(300) == 128 + signal.SIGTERM, tool.log.read_text()
+    assert server.ask("GET", "/v1/tenants/r-1/webhooks")["webhooks"] == []
+
+
+@pytest.mark.parametrize(
+    ("lines", "status", "shown"),
+    [
+        ("echo fault a; echo proof a; echo healed a", 0, "Passed"),
+        ("exit 77", 77, '<skipped message="Skipped'),
+    ],
+)
+def test_a_drill_ends_although_its_script_leaves_a_process(server, lines, status, shown):
+    # The process lives as long as the drill.
+    Path("script").write_text(f"#!/bin/sh\ntail --pid=$PPID -f /dev/null &\n{lines}\n")
+    Path("script").chmod(0o755)
+    with start(server, "drill", "./script", *SMALL) as tool:
+        assert tool.wait(300) == status, tool.log.read_text()
+    assert shown in Path("report.xml").read_text()
+
+
 def test_an_interrupted_drill_lets_its_script_end_the_fault_and_reports_no_secret(server, monkeypatch):
     monkeypatch.setenv("DEPLOY_TOKEN", "only-for-the-script")
     # A shell runs its trap only after the command that it waits for, so that must get the signal, too.

@@ -84,8 +84,9 @@ extension DrillVerdict: RunReport {
   }
 
   package var roomChecks: [RunCheck] {
-    RoomAudit.Kind.allCases.map {
-      RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? (unauditedRooms > 0 ? nil : 0))
+    let isComplete = unauditedRooms == 0 && violations[RoomAudit.Kind.unreadable.rawValue] == nil
+    return RoomAudit.Kind.allCases.map {
+      RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? (isComplete ? 0 : nil))
     }
   }
 

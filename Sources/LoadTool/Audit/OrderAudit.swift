@@ -58,7 +58,8 @@ package struct OrderAudit: Sendable {
       case .wrongSales: history.records?.sales.isEmpty ?? true
       case .missingWebhook: history.webhooks == nil
       case .missingPush: !history.carts.values.contains { $0.isServed && !$0.subscribers.isEmpty }
-      case .lost, .doubled, .neverShown, .missingEvent: false
+      case .lost, .doubled: history.areRecordsUnreadable && !violations.contains { $0.kind == kind }
+      case .neverShown, .missingEvent: false
       }
     }
   }

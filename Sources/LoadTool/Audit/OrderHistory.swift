@@ -149,6 +149,7 @@ package struct OrderHistory: Sendable {
   package var isPartial = false
   /// Nil if they were not read.
   package var records: Records?
+  package var areRecordsUnreadable = false
   /// When parties left because an overloaded server refused their order.
   package var shedAt: [UInt64] = []
   /// Parties that did not come to their end.

@@ -24,8 +24,7 @@ extension DrillCommand {
     let setup = try makeSetup()
     let runner = try makeRunner(for: drill)
     if let reason = drill.skipReason(with: setup) {
-      StatusLine.drill.say("skipped: \(drill.rawValue): \(reason)")
-      throw ExitCode(FaultScript.skipped)
+      throw reports.exit(because: "\(drill.rawValue): \(reason)", isSkipped: true, .drill, html: html)
     }
     let steps = try await reports.orExit(.drill, html: html) {
       try await drill.steps(for: members(behind: runner), only: builtIn.member, setup: setup)

@@ -144,8 +144,7 @@ struct DrillCommand: AsyncParsableCommand {
   /// Writes the reports, and ends with the verdict's exit code.
   func publish(_ result: DrillRunner.Result, began: Date) throws {
     if result.isSkipped {
-      StatusLine.drill.say("skipped")
-      throw ExitCode(FaultScript.skipped)
+      throw reports.exit(because: "the fault is not possible here", isSkipped: true, .drill, html: html)
     }
     let name = script.map { URL(fileURLWithPath: $0).lastPathComponent } ?? "watch"
     let comparison = try reports.comparison(with: result.verdict)

@@ -18,17 +18,22 @@ struct ReportOptions: ParsableArguments {
     try baseline.map { try LoadComparison($0, LoadFigures(of: report)) }
   }
 
-  /// Runs `body`. If it could not begin, says why and exits with 2. CI must not find the last run's reports then.
+  /// Runs `body`. If it could not begin, says why and exits with 2.
   func orExit<Report>(_ status: StatusLine, html: String?, _ body: () async throws -> Report) async throws -> Report {
     do { return try await body() } catch {
       let reason = error is CancellationError ? "the run was interrupted before it began" : "\(error)"
-      status.say(reason)
-      let reports = failedStartReports(status.command, reason: reason)
-      // A failure is printed, and must not change the exit code.
-      try? ReportFiles.write(
-        [(junit, { Data(reports.junit.utf8) }), (html, { Data(reports.page.utf8) })], status: status)
-      throw ExitCode(2)
+      throw exit(because: reason, status, html: html)
     }
+  }
+
+  /// Ends a run that has no result. CI must not find the last run's reports then.
+  func exit(because reason: String, isSkipped: Bool = false, _ status: StatusLine, html: String?) -> ExitCode {
+    status.say(isSkipped ? "skipped: \(reason)" : reason)
+    let reports = reportsWithoutResult(status.command, reason: reason, isSkipped: isSkipped)
+    // A failure is printed, and must not change the exit code.
+    try? ReportFiles.write(
+      [(junit, { Data(reports.junit.utf8) }), (html, { Data(reports.page.utf8) })], status: status)
+    return ExitCode(isSkipped ? FaultScript.skipped : 2)
   }
 
   /// A terminal gets a short summary. Programs read the whole one.

@@ -153,7 +153,7 @@ final class RequestSender {
       self.answered += 1
       let now = NIODeadline.now().uptimeNanoseconds
       let complaint = Self.complaint(result, request)
-      self.tally.waits.end(.request, due: due, at: now, isFinished: complaint == nil)
+      if case .success = result { self.tally.waits.end(.request, due: due, at: now, isFinished: complaint == nil) }
       if let complaint {
         if !self.isClosing { self.tally.errors.note(complaint) }
         return

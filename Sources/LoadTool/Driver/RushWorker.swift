@@ -70,7 +70,6 @@ final class RushWorker: LoadWorking {
     ended(order)
     guard !arriving.isOver else { return }
     tally.errors.note(text)
-    tally.waits.end(.order, due: order.due, isFinished: false)
     arriving.done()
   }
 

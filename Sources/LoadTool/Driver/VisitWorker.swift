@@ -57,10 +57,9 @@ final class VisitWorker: LoadWorking {
     arriving.done()
   }
 
-  fileprivate func failed(_ visitor: Visitor, _ text: String) {
+  fileprivate func failed(_ text: String) {
     guard !arriving.isOver else { return }
     tally.errors.note(text)
-    tally.waits.end(.visit, due: visitor.due, isFinished: false)
     arriving.done()
   }
 }
@@ -105,7 +104,7 @@ private final class Visitor: DialedClient {
   private func fail(_ text: @autoclosure () -> String) {
     if case .done = phase { return }
     phase = .done
-    worker.failed(self, text())
+    worker.failed(text())
     hangUp()
   }
 

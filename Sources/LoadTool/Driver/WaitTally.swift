@@ -56,7 +56,7 @@ package struct WaitTally: Sendable {
     if keepsSlowWaits { slowWaits.append(DrillTimes.Operation(due: due, acknowledged: now)) }
   }
 
-  /// Counts the steps without a result with the time that they have waited.
+  /// Counts the steps without a result with the time that they have waited. A failed connection is no result.
   mutating func close(at now: UInt64 = DrillRunner.now) {
     for (key, count) in pending {
       for _ in 0..<count { end(key.step, due: key.due, at: now, isFinished: false) }

@@ -28,7 +28,7 @@ package struct FaultScript: Sendable {
       isDetached: !hasTerminal)
     try pipe.fileHandleForWriting.close()
     let output = Output()
-    Thread.detachNewThread { readLines(from: pipe.fileHandleForReading, into: output) }
+    Thread.detachNewThread { readLines(of: process, from: pipe.fileHandleForReading, into: output) }
     do {
       while !output.isComplete.load(ordering: .acquiring) || process.exit == nil {
         try await Task.sleep(for: .milliseconds(10))
@@ -74,11 +74,23 @@ package struct FaultScript: Sendable {
     let isComplete = Atomic(false)
   }
 
-  private func readLines(from pipe: FileHandle, into output: Output) {
+  private func readLines(of process: Subprocess, from pipe: FileHandle, into output: Output) {
     defer { output.isComplete.store(true, ordering: .releasing) }
     var unread: [UInt8] = []
     var buffer = [UInt8](repeating: 0, count: 4096)
+    var hasReadAllOfScript = false
     while true {
+      var request = pollfd(fd: pipe.fileDescriptor, events: Int16(POLLIN), revents: 0)
+      if !hasReadAllOfScript, case let exit = process.exit, poll(&request, 1, 100) == 0 {
+        guard let exit else { continue }
+        // A process that it has started keeps the pipe open: a server, or one that has the rest to report.
+        hasReadAllOfScript = true
+        if exit != .code(0) || output.report.withLock({ $0.marks.last?.isHealing == true && !$0.proofs.isEmpty }) {
+          output.isComplete.store(true, ordering: .releasing)
+        } else {
+          log("the script has exited without `healed` or `proof`; waiting for a background process that has its output")
+        }
+      }
       let count = read(pipe.fileDescriptor, &buffer, buffer.count)
       if count < 0, errno == EINTR { continue }
       guard count > 0 else { break }

@@ -24,7 +24,8 @@ extension OrderLoad {
       let nextPageToken: String?
     }
     guard let restaurant = restaurants[place] else { return }
-    let runSeconds = Double(DrillRunner.now - min(board.window.start, DrillRunner.now)) / 1e9
+    let now = DrillRunner.now
+    let runSeconds = Double(now - min(board.window.start, now)) / 1e9
     let oldest = (Date().timeIntervalSince1970 - runSeconds - Self.clockToleranceSeconds) * 1000
     for status in ["pending", "confirmed", "preparing", "ready", "delivered", "cancelled"] {
       var next: String? = ""

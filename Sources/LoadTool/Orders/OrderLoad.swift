@@ -184,6 +184,7 @@ actor OrderLoad {
       do {
         board.history.records = try await readRecords()
       } catch {
+        board.history.areRecordsUnreadable = true
         if !board.history.isPartial { board.history.errors.note("the records cannot be read: \(error)") }
       }
     }

@@ -8,9 +8,10 @@ extension RunReport {
   }
 }
 
-/// The page and the JUnit XML of a run that could not begin.
-package func failedStartReports(_ name: String, reason: String) -> (page: String, junit: String) {
-  let check = RunCheck(name: "verdict", outcome: .failed, value: "Failed: \(reason.redacted).")
+/// The page and the JUnit XML of a run that could not begin, or was skipped.
+package func reportsWithoutResult(_ name: String, reason: String, isSkipped: Bool) -> (page: String, junit: String) {
+  let value = "\(isSkipped ? "Skipped" : "Failed"): \(reason.redacted)."
+  let check = RunCheck(name: "verdict", outcome: isSkipped ? .skipped : .failed, value: value)
   var page = HTMLPage(name)
   page.verdict(check.value, isPassed: false)
   return (page.text, JUnit.document([JUnit.suite(name, checks: [check], seconds: 0, output: "")]))

@@ -16,7 +16,7 @@ package enum Secrets {
   static func isName(_ name: some StringProtocol) -> Bool {
     let name = name.lowercased()
     return name.contains(
-      /(token|secret|pass(word|wd|phrase)?|key|credential|signature|webhook|dsn|auth(orization)?)s?($|[^a-z])/)
+      /(token|secret|pass(word|wd|phrase)?|key|credential|signature|webhook|dsn|_pat|auth(orization)?)s?($|[^a-z])/)
       && !name.contains(/(file|path|sock|rate|_id)$/)
   }
 

@@ -24,6 +24,11 @@ package struct LoadPlan: Sendable, Equatable {
       }
       about = object.removeValue(forKey: "about") as? String ?? ""
       thresholds = try Self.thresholds(object.removeValue(forKey: "thresholds") ?? [String: Any]())
+      // The parser keeps only the last of two equal keys.
+      let names = String(decoding: json, as: UTF8.self).matches(of: /"([^"]+)"\s*:\s*\{/).map(\.1)
+      if let figure = thresholds.map(\.figure).first(where: { figure in names.count { $0 == figure } > 1 }) {
+        throw LoadFailure.scenario("\(figure) has two thresholds; give one with both atLeast and atMost")
+      }
       for (name, value) in changes { object[name] = Self.value(value) }
       guard let kind = object["kind"] as? String, let usual = Workload(kind, roomPrefix: roomPrefix) else {
         let known = Workload.names.joined(separator: ", ")

@@ -82,6 +82,13 @@ struct LoadPlanTests {
     #expect(try plan.impossibleThresholds(at: LoadTarget(host: "h", port: 1)).isEmpty == isPossible)
   }
 
+  @Test("a figure's second threshold does not replace its first")
+  func duplicateThreshold() {
+    #expect(throws: LoadFailure.self) {
+      try plan(#"{"kind": "rush", "thresholds": {"seconds": {"atMost": 1}, "seconds" : {"atLeast": 0}}}"#)
+    }
+  }
+
   @Test("the included scenarios are valid")
   func files() throws {
     let folder = repository.appending(path: "benchmarks/scenarios")

@@ -121,6 +121,13 @@ struct OrderVerdictTests {
     #expect(missing == [:] && doubled == ["doubled": 1])
   }
 
+  @Test("records that cannot be read do not show that no order was lost")
+  func unreadable() {
+    var history = OrderHistory(restaurants: 1, desksEach: 1)
+    history.areRecordsUnreadable = true
+    #expect(Set(OrderVerdict(on: history, from: 0).notTested).isSuperset(of: ["lost", "doubled"]))
+  }
+
   @Test("a run in which nothing is placed fails")
   func nothing() {
     let verdict = OrderVerdict(on: OrderHistory(restaurants: 1, desksEach: 1), from: 0)
