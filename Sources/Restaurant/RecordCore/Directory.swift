@@ -38,7 +38,7 @@ package struct Directory: Sendable {
     self.makeSecret = makeSecret
     self.sampleMenu = sampleMenu
     self.news = news
-    turns = TenantTurns(store: store, news: news, executor: executor, now: now)
+    turns = TenantTurns(store: store, news: news, isYielding: { news.isYielding }, executor: executor, now: now)
   }
 
   /// From the system's random number generator.

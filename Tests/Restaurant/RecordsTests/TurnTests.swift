@@ -1,4 +1,5 @@
 import Link
+import Logging
 import RoomCore
 import Store
 import StoreTesting
@@ -41,6 +42,34 @@ struct TurnTests {
     let total = runs.count.withLock { $0 }
     #expect(counts.compactMap { Int($0) }.sorted() == Array(0..<80) && total == 80)
     for store in stores { await store.close() }
+  }
+
+  @Test("a slow node leaves background work to the tenant's new owner, and still serves requests")
+  func yielding() async throws {
+    let place = try await RecordPlace(.sqlite, records: DirectorySchema.migrations)
+    let store = try await place.open()
+    let turns = TenantTurns(
+      store: store, news: NewsExchange(), isYielding: { true }, executor: nil, now: { Timestamp(millis: 0) })
+    let write: @Sendable (String) async throws -> Void = { name in
+      try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, name, "") }
+    }
+    let work = TenantWork("test", mostAtOnce: 1, logger: Logger(label: "test"))
+    work.wake("t")
+    let (results, finish) = AsyncStream<Void>.makeStream()
+    let worker = Task {
+      await work.run(clock: ContinuousClock()) { _ in
+        await #expect(throws: StoreError.self) { try await write("background") }
+        finish.finish()
+        return false
+      }
+    }
+    for await _ in results {}
+    worker.cancel()
+    try await write("request")
+    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets") }
+    #expect(names == ["request"])
+    await store.close()
+    withExtendedLifetime(place) {}
   }
 
   @Test("a change that needs a fresh snapshot sees what was committed after the running turn began")

@@ -1,3 +1,4 @@
+import Membership
 package import RoomCore
 import Synchronization
 
@@ -29,6 +30,9 @@ package final class NewsExchange: Sendable {
 
   /// Whether members or owners have just changed, so that news may have been lost with a process.
   package var hasClusterChanged: Bool { state.withLock { $0.peers }?.hasChanged ?? false }
+
+  /// Whether this node has left its slots to peers that reach the store much faster.
+  package var isYielding: Bool { state.withLock { $0.peers }?.agent.state.withLock { $0.latency.isYielding } ?? false }
 
   /// It skips no poll while news is likely to be missing: the cluster has just changed, or a peer is of an earlier release.
   package func makePollThrottle() -> PollThrottle {

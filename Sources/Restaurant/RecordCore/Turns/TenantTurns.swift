@@ -35,6 +35,7 @@ final class TenantTurns: Sendable {
 
   private let store: any RecordStore
   private let news: NewsExchange
+  private let isYielding: @Sendable () -> Bool
   private let executor: (any TaskExecutor)?
   private let sharedBodies = FeatureLevelCache(.sharedEventBodies)
   private let now: @Sendable () -> Timestamp
@@ -42,11 +43,13 @@ final class TenantTurns: Sendable {
   private let waiting = Mutex<[TenantID: ArraySlice<Change>]>([:])
 
   init(
-    store: any RecordStore, news: NewsExchange, executor: (any TaskExecutor)?, now: @escaping @Sendable () -> Timestamp
+    store: any RecordStore, news: NewsExchange, isYielding: @escaping @Sendable () -> Bool,
+    executor: (any TaskExecutor)?, now: @escaping @Sendable () -> Timestamp
   ) {
     self.executor = executor
     self.store = store
     self.news = news
+    self.isYielding = isYielding
     self.now = now
   }
 
@@ -72,8 +75,11 @@ final class TenantTurns: Sendable {
   private func enqueue<Value: Sendable>(
     _ tenant: TenantID, needsFreshSnapshot: Bool, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
-    try await withCheckedThrowingContinuation { continuation in
-      let change = Change(needsFreshSnapshot: needsFreshSnapshot) { records in
+    let isBackground = TenantWork.isRunning
+    return try await withCheckedThrowingContinuation { continuation in
+      let change = Change(needsFreshSnapshot: needsFreshSnapshot) { [isYielding] records in
+        // Its first read would keep the tenant's lock for a slow round trip, and the tenant's new owner does the same work.
+        if isBackground, isYielding() { throw StoreError.unavailable("this node is slow to reach the store") }
         let value = try body(records)
         return { continuation.resume(returning: value) }
       } fail: {

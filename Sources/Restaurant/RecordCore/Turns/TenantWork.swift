@@ -18,6 +18,9 @@ package final class TenantWork: Sendable {
     var running = 0
   }
 
+  /// Whether the current task does such work.
+  @TaskLocal static var isRunning = false
+
   private let what: String
   private let mostAtOnce: Int
   private let pause: Duration
@@ -91,7 +94,7 @@ package final class TenantWork: Sendable {
   ) async {
     var hasLeft = false
     do {
-      hasLeft = try await work(tenant)
+      hasLeft = try await Self.$isRunning.withValue(true) { try await work(tenant) }
     } catch {
       throttle?.force()
       logger.warning("\(what) cannot be handled now", metadata: ["tenant": "\(tenant)", "reason": "\(error)"])
