@@ -81,7 +81,7 @@ struct LoadSheddingTests {
       while report.orders?.shed == 0 { report = try await runner.run() }
       let orders = try #require(report.orders)
       #expect(report.objections == [] && orders.shed + orders.served == 40)
-      #expect(report.headline.hasSuffix("; \(orders.shed) parties were refused by load shedding."))
+      #expect(report.headline.contains("; \(orders.shed) parties were refused by load shedding. Offered "))
 
       var second = report
       second.startedAt += 1
