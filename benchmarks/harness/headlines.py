@@ -47,9 +47,7 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
     def drill(measure: str, name: str) -> Headline:
         result = "not measured"
         if run := drills.get(name):
-            result = (
-                f"{run['stall']['max'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
-            )
+            result = f"{run['stall'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
         return Headline(measure, result, "drills", baselines["drills"]["machine"])
 
     page, highest = baselines["page"], "highest rate of orders of four a second"
@@ -57,8 +55,8 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
         scenario("durable operations per CPU-second, 1000 clients, one server", "group-orders", "ops/CPU-s"),
         order("whole orders a second, one server with SQLite", f"{highest}: one server with SQLite"),
         order("whole orders a second, five processes and PostgreSQL", f"{highest}: cluster"),
-        drill("longest stall when a drill kills a node", "kill"),
-        drill("longest stall when the database's machine dies, with Patroni", "patroni"),
+        drill("longest wait of a guest when a drill kills a node", "kill"),
+        drill("longest wait of a guest when the database's machine dies, with Patroni", "patroni"),
         scenario("p99 of an operation in µs, at 2000 a second", "steady-orders", "own p99 µs"),
         scenario("operations per CPU-second, at 2000 a second", "steady-orders", "ops/CPU-s"),
         scenario("joins per CPU-second, in new rooms of five", "idle", "joins/CPU-s"),
