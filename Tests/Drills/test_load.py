@@ -121,6 +121,19 @@ def test_an_interrupted_drill_lets_its_script_end_the_fault_and_reports_no_secre
     assert server.ask("GET", "/v1/tenants/d-1/webhooks")["webhooks"] == []
 
 
+def test_a_script_ends_its_fault_although_nobody_reads_the_drills_errors(server):
+    fault = "sh -c 'echo fault a; exec sleep 3600'"
+    Path("script").write_text(f"#!/bin/sh\ntrap 'echo ending >&2; touch healed; exit' TERM\n{fault}\n")
+    Path("script").chmod(0o755)
+    command = [BUILT, "drill", "./script", *SMALL, f"--url={server.url}"]
+    with subprocess.Popen(command, stderr=subprocess.PIPE, text=True, start_new_session=True) as tool:
+        assert any("fault a" in line for line in tool.stderr)
+        tool.stderr.close()
+        tool.terminate()
+        assert tool.wait(300) == 128 + signal.SIGTERM
+    assert Path("healed").exists()
+
+
 @pytest.mark.parametrize(
     ("arguments", "status", "reason"),
     [

@@ -22,11 +22,12 @@ package struct FaultScript: Sendable {
   package func run() async throws -> FaultReport {
     // With a terminal it may ask for a password.
     let hasTerminal = FileHandle(forReadingAtPath: "/dev/tty") != nil
-    let pipe = Pipe()
+    let (pipe, errors) = (Pipe(), Self.relayErrors())
     let process = try Subprocess(
       [path.contains("/") ? path : "./\(path)"], output: pipe.fileHandleForWriting.fileDescriptor,
-      isDetached: !hasTerminal)
+      errors: errors?.fileDescriptor ?? STDERR_FILENO, isDetached: !hasTerminal)
     try pipe.fileHandleForWriting.close()
+    try errors?.close()
     let output = Output()
     Thread.detachNewThread { readLines(of: process, from: pipe.fileHandleForReading, into: output) }
     do {
@@ -45,9 +46,27 @@ package struct FaultScript: Sendable {
     switch try await process.wait() {
     case .code(0): break
     case .code(Self.skipped): report.ending = .skipped
-    case let exit: report.ending = .failed("\(path) \(exit)")
+    case let exit:
+      report.ending = .failed("\(path) \(exit)")
+      log("the script \(exit). If its fault lasts, the checks wait up to 4 minutes for the cluster")
     }
     return report
+  }
+
+  /// The signal that interrupts a drill may also end the reader of our pipe. SIGPIPE must not kill the script before its trap.
+  ///
+  /// - Returns: where the script writes its errors; nil if ours are no pipe.
+  private static func relayErrors() -> FileHandle? {
+    var status = stat()
+    guard fstat(STDERR_FILENO, &status) == 0, [S_IFIFO, S_IFSOCK].contains(status.st_mode & S_IFMT) else { return nil }
+    let pipe = Pipe()
+    Thread.detachNewThread {
+      while case let data = pipe.fileHandleForReading.availableData, !data.isEmpty {
+        // Nobody may read them any more.
+        try? FileHandle.standardError.write(contentsOf: Data(String(decoding: data, as: UTF8.self).redacted.utf8))
+      }
+    }
+    return pipe.fileHandleForWriting
   }
 
   private func stop(_ process: Subprocess, hasTerminal: Bool) async throws {
