@@ -35,7 +35,7 @@ extension DrillCommand {
         entry.skipReason = "interrupted"
       } catch {
         if report.drills.allSatisfy({ $0.verdict == nil }) {
-          try await reports.orExit(.drill, html: html) { throw error }
+          throw reports.exit(because: "\(error)", .drill, html: html)
         }
         entry.error = "\(error)".redacted
       }
