@@ -35,9 +35,11 @@ extension DrillVerdict: RunReport {
   private var recoverySeconds: Double? { isInterrupted == true ? nil : recoveries.map(\.recoverySeconds).max() }
 
   /// A journal that cannot be read may hide any number.
+  private var hasUnreadableJournals: Bool { violations[RoomAudit.Kind.unreadable.rawValue] != nil }
+
   func total(_ room: RoomAudit.Kind, _ order: OrderAudit.Kind) -> String {
     let count = violations[room.rawValue, default: 0] + (orders?.violations[order.rawValue] ?? 0)
-    return count == 0 && (violations[RoomAudit.Kind.unreadable.rawValue] != nil || isInterrupted == true)
+    return count == 0 && (hasUnreadableJournals || isInterrupted == true)
       ? "unknown" : "\(count)"
   }
 
@@ -84,7 +86,7 @@ extension DrillVerdict: RunReport {
   }
 
   package var roomChecks: [RunCheck] {
-    let isComplete = unauditedRooms == 0 && violations[RoomAudit.Kind.unreadable.rawValue] == nil
+    let isComplete = unauditedRooms == 0 && !hasUnreadableJournals
     return RoomAudit.Kind.allCases.map {
       RunCheck($0.title, label: $0.label, violations: violations[$0.rawValue] ?? (isComplete ? 0 : nil))
     }

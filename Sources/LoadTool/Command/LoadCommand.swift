@@ -114,7 +114,7 @@ struct RunLoadCommand: AsyncParsableCommand {
         }
       }
       try report.judge(by: plan.thresholds)
-      report.deployment = Task.isCancelled ? deployment : await Deployment(fetchingFrom: gateways)
+      report.deployment = await deployment.refreshed(from: gateways)
       let name = URL(fileURLWithPath: scenario).deletingPathExtension().lastPathComponent
       try output.publish(report, name: name, about: plan.about)
     }

@@ -163,7 +163,7 @@ package struct DrillRunner: Sendable {
     verdict.ownership = ownership
     (verdict.operationsPerSecond, verdict.capacityPerSecond) = (scenario.operationsPerSecond, capacity)
     verdict.ordersPerSecond = self.orders?.ordersPerSecond
-    verdict.deployment = Task.isCancelled ? deployment : await Deployment(fetchingFrom: gateways)
+    verdict.deployment = await deployment.refreshed(from: gateways)
     if !errors.isEmpty { verdict.objections += errors.samples }
     verdict.add(orders: try await orders?.call { $0.verdict })
     return Result(verdict: verdict, histories: histories, start: start, isSkipped: report.ending == .skipped)

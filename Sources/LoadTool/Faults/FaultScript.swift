@@ -93,6 +93,15 @@ package struct FaultScript: Sendable {
     let isComplete = Atomic(false)
   }
 
+  /// A process that the script has started keeps the pipe open: a server, or one that has the rest to report.
+  private func completeIfScriptIsOver(_ exit: Subprocess.Exit, _ output: Output) {
+    if exit != .code(0) || output.report.withLock({ $0.marks.last?.isHealing == true && !$0.proofs.isEmpty }) {
+      output.isComplete.store(true, ordering: .releasing)
+    } else {
+      log("the script has exited without `healed` or `proof`; waiting for a background process that has its output")
+    }
+  }
+
   private func readLines(of process: Subprocess, from pipe: FileHandle, into output: Output) {
     defer { output.isComplete.store(true, ordering: .releasing) }
     var unread: [UInt8] = []
@@ -102,13 +111,8 @@ package struct FaultScript: Sendable {
       var request = pollfd(fd: pipe.fileDescriptor, events: Int16(POLLIN), revents: 0)
       if !hasReadAllOfScript, case let exit = process.exit, poll(&request, 1, 100) == 0 {
         guard let exit else { continue }
-        // A process that it has started keeps the pipe open: a server, or one that has the rest to report.
         hasReadAllOfScript = true
-        if exit != .code(0) || output.report.withLock({ $0.marks.last?.isHealing == true && !$0.proofs.isEmpty }) {
-          output.isComplete.store(true, ordering: .releasing)
-        } else {
-          log("the script has exited without `healed` or `proof`; waiting for a background process that has its output")
-        }
+        completeIfScriptIsOver(exit, output)
       }
       let count = read(pipe.fileDescriptor, &buffer, buffer.count)
       if count < 0, errno == EINTR { continue }

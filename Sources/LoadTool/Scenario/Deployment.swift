@@ -16,6 +16,11 @@ package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible
     hasDebugBuild = members.contains { $0.figures?.isDebugBuild == true }
   }
 
+  /// For the end of a run, which may have seen an upgrade. After an interruption nothing can be fetched.
+  package func refreshed(from targets: [LoadTarget]) async -> Deployment {
+    Task.isCancelled ? self : await Deployment(fetchingFrom: targets)
+  }
+
   package var description: String {
     "\(urls.joined(separator: ", ")); "
       + (versions.isEmpty ? "version unknown" : "Stonepot \(versions.joined(separator: " and "))")
