@@ -113,6 +113,8 @@ Deno.test("the feature level of an earlier release stays until the store is fina
   await site.kill(0);
   const current = query("SELECT value FROM meta");
   query("UPDATE meta SET value = '5'");
+  assert.match(await run(["store", "hold", ...site.store]), /level 5 is held: .* until vote store finalize/);
+  assert.match(await run(["store", "migrate", ...site.store]), /no migration is due/);
 
   await site.start(0, ["serve"]);
   await run(["store", "finalize", ...site.store], { code: 1 });

@@ -51,13 +51,13 @@ package protocol ServerApplication: Sendable {
 extension ServerApplication {
   /// Reads all settings: from options, environment, file and defaults, in this order.
   package init(
-    _ command: some ServerCommand<Self>, takesClients: Bool = true,
+    _ command: ServerCommand<Self, some Any>, takesClients: Bool = true,
     environment: [String: String] = ProcessInfo.processInfo.environment
   ) async throws {
-    var sources = try await SettingsSources(file: command.options.config, environment: environment)
-    let settings = try await ServeSettings(command.options, takesClients: takesClients, sources: &sources)
+    var sources = try SettingsSources(command.config, environment: environment)
+    let settings = try await ServeSettings(command, takesClients: takesClients, sources: &sources)
     try self.init(server: settings, options: command.applicationOptions, sources: &sources)
-    server.warnings += try sources.checkNames().map { "\($0) is not a setting and has no effect" }
+    server.warnings += try sources.warnings + sources.checkNames().map { "\($0) is not a setting and has no effect" }
     server.summary = sources.summary
   }
 }

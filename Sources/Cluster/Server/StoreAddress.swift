@@ -5,10 +5,11 @@ package import Logging
 package import Store
 
 /// The value of `--store`.
-package enum StoreAddress: CustomStringConvertible {
+package enum StoreAddress: Sendable, CustomStringConvertible {
   case sqlite(path: String)
   case postgres(url: String)
 
+  package static let defaultPath = "data/stonepot.sqlite"
   static let form = "sqlite:PATH or postgres://…"
 
   package init(_ written: String) throws {

@@ -15,9 +15,10 @@ struct FinalizeStore<Application: CommandApplication>: AsyncParsableCommand {
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   func run() async throws {
+    let store = try storeOptions.locate()
     // Read-only first, so that a mistyped address does not become a new store.
     try await store.withStore { _ in }
     try await store.withStore(mode: .exclusive) { store in

@@ -13,10 +13,7 @@ private struct RoomProgram<Rules: Room>: AsyncParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: Rules.name, abstract: "A server for \(Rules.name) rooms.",
-      subcommands: [
-        ServeCommand<Application>.self, NodeCommand<Application>.self, GatewayCommand<Application>.self,
-        AdminCommand<Application>.self, StoreCommand<Application>.self,
-      ])
+      subcommands: Application.serverCommands + [AdminCommand<Application>.self, StoreCommand<Application>.self])
   }
 }
 
@@ -26,11 +23,7 @@ private struct AdminCommand<Application: CommandApplication>: ParsableCommand {
       commandName: "admin",
       abstract: "Inspect a running cluster, move its slots, and manage quarantined rooms and tokens.",
       discussion: Application.adminDiscussion,
-      subcommands: [
-        AdminMembers<Application>.self, AdminSlots<Application>.self, AdminDrain<Application>.self,
-        AdminMove<Application>.self, AdminQuarantine<Application>.self, AdminTokenKeys<Application>.self,
-        AdminRoomToken<Application>.self,
-      ])
+      subcommands: Application.adminCommands)
   }
 }
 
@@ -38,16 +31,13 @@ private struct StoreCommand<Application: CommandApplication>: ParsableCommand {
   static var configuration: CommandConfiguration {
     CommandConfiguration(
       commandName: "store", abstract: "Export, import, check, back up, restore and upgrade a store.",
-      subcommands: [
-        ExportStore<Application>.self, ImportStore<Application>.self, CheckStore<Application>.self,
-        BackUpStore<Application>.self, RestoreStore<Application>.self, NewHistory<Application>.self,
-        FinalizeStore<Application>.self,
-      ])
+      subcommands: Application.storeCommands)
   }
 }
 
 extension CodableServer: CommandApplication {
   typealias Logic = CodableLogic<Rules>
+  typealias Finalize = FinalizeStore<Self>
 
   static var clusterSuffix: String { StoreIdentity.clusterSuffix(of: Rules.name) }
 }

@@ -7,6 +7,7 @@ import Synchronization
 
 extension OrderServer: CommandApplication {
   typealias Logic = OrderLogic
+  typealias Finalize = FinalizeStore
 
   static let clusterSuffix = ""
 

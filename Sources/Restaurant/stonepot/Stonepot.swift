@@ -14,9 +14,7 @@ struct Stonepot: AsyncParsableCommand {
       Exit codes: 0 done; 1 failed, the message says why; 64 wrong usage.
       """,
     version: stonepotVersion,
-    subcommands: [
-      SetupCommand.self, ServeCommand<OrderServer>.self, NodeCommand<OrderServer>.self,
-      GatewayCommand<OrderServer>.self, AdminCommand.self, RoomsCommand.self,
-      RecordsCommand.self, StoreCommand.self, LoadCommand.self, DrillCommand.self,
+    subcommands: [SetupCommand.self] + OrderServer.serverCommands + [
+      AdminCommand.self, RoomsCommand.self, RecordsCommand.self, StoreCommand.self, LoadCommand.self, DrillCommand.self,
     ])
 }

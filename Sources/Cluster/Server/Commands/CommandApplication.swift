@@ -1,3 +1,4 @@
+package import ArgumentParser
 package import RoomCore
 package import Store
 
@@ -5,6 +6,8 @@ package import Store
 package protocol CommandApplication: ServerApplication {
   /// The rules with which rooms are replayed.
   associatedtype Logic: RoomLogic
+  /// `store finalize`, which depends on who raises the feature level.
+  associatedtype Finalize: ParsableCommand
 
   /// What servers append to `--cluster`.
   static var clusterSuffix: String { get }
@@ -18,10 +21,30 @@ extension CommandApplication {
   package static var commandTexts: CommandTexts { CommandTexts() }
   package static func makeRowCheck() -> @Sendable (StoredRow) -> String? { { _ in nil } }
 
+  // The commands of every program. The Helm chart and the manual rely on them.
+
+  package static var serverCommands: [any ParsableCommand.Type] {
+    [ServeCommand<Self>.self, ServerCommand<Self, NodeRole>.self, ServerCommand<Self, GatewayRole>.self]
+  }
+
+  package static var adminCommands: [any ParsableCommand.Type] {
+    [
+      AdminMembers<Self>.self, AdminSlots<Self>.self, AdminDrain<Self>.self, AdminMove<Self>.self,
+      AdminQuarantine<Self>.self, AdminTokenKeys<Self>.self, AdminRoomToken<Self>.self,
+    ]
+  }
+
+  package static var storeCommands: [any ParsableCommand.Type] {
+    [
+      ExportStore<Self>.self, ImportStore<Self>.self, CheckStore<Self>.self, MigrateStore<Self>.self,
+      HoldStore<Self>.self, Finalize.self, BackUpStore<Self>.self, RestoreStore<Self>.self, NewHistory<Self>.self,
+    ]
+  }
+
   package static var adminDiscussion: String {
     """
     Asks one process of the cluster, at the address of its --listen. Changes need the admin token with which that \
-    process was started: in --admin-token-file, STONEPOT_ADMIN_TOKEN_FILE or STONEPOT_ADMIN_TOKEN.
+    process was started: in --admin-token-file, STONEPOT_ADMIN_TOKEN_FILE, STONEPOT_ADMIN_TOKEN or the file of --config.
 
     Example: \(programName) admin members --url http://127.0.0.1:2001
 

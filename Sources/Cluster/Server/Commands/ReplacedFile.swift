@@ -8,8 +8,7 @@ import SystemPackage
 package func replaceFile(_ path: String, with bytes: [UInt8], mode: mode_t) throws {
   let target = URL(filePath: path).resolvingSymlinksInPath()
   let new = target.deletingLastPathComponent().appending(path: ".\(target.lastPathComponent).\(randomName())").path
-  var old = stat()
-  let exists = stat(target.path, &old) == 0
+  let old = try? FilePath(target.path).stat()
   func check(_ result: Int32) throws { if result != 0 { throw Errno(rawValue: errno) } }
   do {
     // Private until it is complete.
@@ -17,8 +16,8 @@ package func replaceFile(_ path: String, with bytes: [UInt8], mode: mode_t) thro
       FilePath(new), .writeOnly, options: [.create, .exclusiveCreate], permissions: .ownerReadWrite)
     try file.closeAfter {
       try file.writeAll(bytes)
-      if exists, geteuid() == 0 { try check(fchown(file.rawValue, old.st_uid, old.st_gid)) }
-      try check(fchmod(file.rawValue, exists ? old.st_mode & 0o777 : mode))
+      if let old, geteuid() == 0 { try check(fchown(file.rawValue, old.userID.rawValue, old.groupID.rawValue)) }
+      try check(fchmod(file.rawValue, old.map { $0.permissions.rawValue & 0o777 } ?? mode))
       try check(fsync(file.rawValue))
     }
     try check(rename(new, target.path))

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 import Foundation
 package import Gateway
 import Link
@@ -68,30 +67,26 @@ package struct ServeSettings {
   package var warnings: [String] = []
 
   /// - Parameter takesClients: false for `node`.
-  init(_ options: ServeOptions, takesClients: Bool, sources: inout SettingsSources) async throws {
+  init(_ options: ServerCommand<some Any, some Any>, takesClients: Bool, sources: inout SettingsSources) async throws {
     let listening = try SettingForms.listenAddress(
-      sources.string("listen", options.listen, default: "127.0.0.1:1999"))
+      sources.read(options.network.listen))
     (gateway.host, gateway.port) = (listening.host, listening.port)
-    store = try StoreAddress(
-      sources.name(
-        "store", options.store, default: "sqlite:data/stonepot.sqlite", shownAs: StoreAddress.masking))
-    isStoreGiven = sources.isGiven("store", options.store)
-    storeConnections = try sources.int("store.connections", options.storeConnections, default: 5, in: 3...256)
-    isReadyInStoreOutage = try sources.flag("ready.in.store.outage", options.readyInStoreOutage)
-    cluster = sources.name("cluster", options.cluster, default: "stonepot")
-    peers = try Self.peers(&sources, options)
+    let stored = try sources.readStore(options.storage.store)
+    (store, isStoreGiven) = (stored.address, stored.origin != .defaultValue)
+    storeConnections = try sources.read(options.storage.storeConnections)
+    isReadyInStoreOutage = try sources.read(.flag("ready-in-store-outage", isGiven: options.storage.readyInStoreOutage))
+    cluster = try sources.read(options.peers.cluster)
+    peers = try Self.peers(&sources, options.peers)
     if let address = peers?.address, ["0.0.0.0", "::"].contains(address.host) {
       warnings.append("other processes cannot reach this one at \(address): set --peer-address")
     }
     gateway.takesClients = takesClients
     if !takesClients, peers == nil { throw ValidationError("a node needs --peer-listen") }
 
-    let auth = sources.string("auth", options.auth, default: "open").lowercased()
-    guard ["open", "token"].contains(auth) else { throw ValidationError("--auth must be open or token") }
-    isOpen = auth == "open" && takesClients
-    let secret = sources.secret("token.secret", options.tokenSecret)
-    let keys = try sources.optionalString("token.keys", options.tokenKeys, isUsed: !isOpen)
-    let audience = try sources.optionalString("token.audience", options.tokenAudience)
+    isOpen = try !sources.read(options.access.needsToken) && takesClients
+    let secret = try sources.read(options.access.tokenSecret)
+    let keys = try sources.read(options.access.tokenKeys, isUsed: !isOpen)
+    let audience = try sources.read(options.access.tokenAudience)
     if !isOpen, takesClients {
       guard secret != nil || keys != nil else {
         throw ValidationError("--auth token needs a secret or keys: set STONEPOT_TOKEN_SECRET, or --token-keys")
@@ -100,26 +95,22 @@ package struct ServeSettings {
         secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) }, audience: audience,
         now: { Date(timeIntervalSince1970: Double(WallClock().now().millis) / 1000) })
     }
-    gateway.publicURL = try sources.optionalString("public.url", options.publicURL).map {
+    gateway.publicURL = try sources.read(options.network.publicURL).map {
       try SettingForms.publicURL($0)
     }
-    (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options)
-    let monitors = sources.string("monitoring", options.monitoring, default: "everybody").lowercased()
-    guard let monitoring = Monitoring(rawValue: monitors) else {
-      throw ValidationError("--monitoring must be everybody or operators")
-    }
-    gateway.monitoring = monitoring
-    if let path = try sources.optionalString("metrics.token.file", options.metricsTokenFile) {
+    (gateway.adminToken, gateway.adminTokenFile) = try Self.adminToken(&sources, options.access)
+    gateway.monitoring = try sources.read(options.access.monitoring)
+    if let path = try sources.read(options.access.metricsTokenFile) {
       do {
         gateway.metricsTokenFile = try AdminTokenFile(adminToken: path, name: "metrics")
       } catch {
         throw ValidationError("\(error)")
       }
-      if monitoring == .everybody {
+      if gateway.monitoring == .everybody {
         warnings.append("--metrics-token-file has no effect without --monitoring operators")
       }
     }
-    let insists = try sources.flag("open.beyond.loopback", options.openBeyondLoopback)
+    let insists = try sources.read(.flag("open-beyond-loopback", isGiven: options.access.openBeyondLoopback))
     isLoopbackOnly = listening.isLoopback
     if isOpen, !isLoopbackOnly, !insists {
       throw ValidationError(
@@ -127,59 +118,57 @@ package struct ServeSettings {
           + "Use --auth token, or --open-beyond-loopback")
     }
 
-    let certificate = try sources.optionalString("tls.certificate", options.tlsCertificate)
-    let key = try sources.optionalString("tls.key", options.tlsKey)
+    let certificate = try sources.read(options.network.tlsCertificate)
+    let key = try sources.read(options.network.tlsKey)
     switch (certificate, key) {
     case (nil, nil): tls = nil
     case (let certificate?, let key?): tls = (certificate, key)
     default: throw ValidationError("--tls-certificate and --tls-key must be given together")
     }
 
-    gateway.servesEcho = try sources.flag("dev.rooms", options.devRooms)
-    gateway.maxConnections = try sources.int(
-      "max.connections", options.maxConnections, default: 50_000, in: 1...1_000_000)
-    gateway.idleHTTP = .seconds(try sources.int("http.idle", options.httpIdle, default: 75, in: 1...86400))
-    gateway.trustedProxies = try SettingForms.proxies(sources.list("trusted.proxies", options.trustedProxies))
+    gateway.servesEcho = try sources.read(.flag("dev-rooms", isGiven: options.rooms.devRooms))
+    gateway.maxConnections = try sources.read(options.limits.maxConnections)
+    gateway.idleHTTP = try sources.read(options.network.httpIdle)
+    gateway.trustedProxies = try SettingForms.proxies(sources.read(options.network.trustedProxies))
     if gateway.trustedProxies.networks.contains(where: \.isEverybody) {
       warnings.append("--trusted-proxies has all addresses: each client can choose the address that it is counted for")
     }
-    gateway.connectionsPerAddress = try sources.limit("address.limits", options.addressLimits, default: "256")
-    gateway.messagesPerSecond = try sources.limit("message.rate", options.messageRate, default: "100") ?? 0
-    gateway.connectionsPerTenant = try sources.limit("tenant.connections", options.tenantConnections, default: "off")
-    gateway.messagesPerTenant = try sources.limit("tenant.messages", options.tenantMessages, default: "off")
-    rooms.addressRoomsPerHour = try sources.limit("address.rooms", options.addressRooms, default: "200")
-    isAddressQuotaGiven = sources.isGiven("address.rooms", options.addressRooms)
-    let mebibytes = try sources.limit("room.memory", options.roomMemory, default: "1024", atMost: 1 << 24)
+    gateway.connectionsPerAddress = try sources.read(options.limits.addressLimits)
+    gateway.messagesPerSecond = try sources.read(options.limits.messageRate) ?? 0
+    gateway.connectionsPerTenant = try sources.read(options.limits.tenantConnections)
+    gateway.messagesPerTenant = try sources.read(options.limits.tenantMessages)
+    rooms.addressRoomsPerHour = try sources.read(options.limits.addressRooms)
+    isAddressQuotaGiven = sources.isGiven(options.limits.addressRooms)
+    let mebibytes = try sources.read(options.rooms.roomMemory)
     rooms.memoryBytes = mebibytes.map { $0 << 20 }
-    gateway.maxMessageBytes = try sources.int(
-      "max.message.bytes", options.maxMessageBytes, default: 65536, in: 1024...16_777_216)
-    gateway.allowedOrigins = try SettingForms.origins(sources.list("origins", options.origins))
-    loops = try sources.optionalInt("loops", options.loops, in: 1...256)
+    gateway.maxMessageBytes = try sources.read(options.limits.maxMessageBytes)
+    gateway.allowedOrigins = try SettingForms.origins(sources.read(options.network.origins))
+    loops = try sources.read(options.network.loops)
 
-    rooms.idleBeforePassivation = .seconds(try sources.int("room.idle", options.roomIdle, default: 60, in: 1...86400))
-    let journal = try sources.int("journal.retention", options.journalRetention, default: 86400, in: 60...31_536_000)
-    rooms.journalRetention = .seconds(journal)
-    let retention = try sources.limit("room.retention", options.roomRetention, default: "2592000")
+    rooms.idleBeforePassivation = try sources.read(options.rooms.roomIdle)
+    rooms.journalRetention = try sources.read(options.rooms.journalRetention)
+    let journal = rooms.journalRetention.components.seconds
+    let retention = try sources.read(options.rooms.roomRetention)
     if let retention, retention < journal {
       throw ValidationError("--room-retention must be at least --journal-retention, \(journal)")
     }
     rooms.endedRetention = retention.map { .seconds($0) }
-    turnTimeoutSeconds = try sources.limit("turn.timeout", options.turnTimeout, default: "10")
+    turnTimeoutSeconds = try sources.read(options.rooms.turnTimeout)
     if turnTimeoutSeconds == 1 { throw ValidationError("--turn-timeout must be at least 2, or off") }
 
-    let level = sources.string("log.level", options.logLevel, default: "info").lowercased()
+    let level = try sources.read(options.telemetry.logLevel).lowercased()
     guard let level = Logger.Level(rawValue: level) else { throw ValidationError("--log-level has no level \(level)") }
     logLevel = level
-    traces = try TraceSettings(&sources, options.traces)
+    traces = try TraceSettings(&sources, options.telemetry)
   }
 
   // MARK: - Reading values
 
-  private static func adminToken(_ sources: inout SettingsSources, _ options: ServeOptions) throws -> (
+  private static func adminToken(_ sources: inout SettingsSources, _ options: AccessOptions) throws -> (
     AdminToken?, AdminTokenFile?
   ) {
-    let token = sources.secret("admin.token", options.adminToken)
-    let file = try sources.optionalString("admin.token.file", options.adminTokenFile)
+    let token = try sources.read(options.adminToken)
+    let file = try sources.read(options.adminTokenFile)
     guard token == nil || file == nil else {
       throw ValidationError("give either --admin-token or --admin-token-file")
     }
@@ -190,16 +179,15 @@ package struct ServeSettings {
     }
   }
 
-  private static func peers(_ sources: inout SettingsSources, _ options: ServeOptions) throws -> Peers? {
-    let listen = try sources.optionalString("peer.listen", options.peerListen)
-    let address = try sources.optionalString("peer.address", options.peerAddress, isUsed: listen != nil)
-    let seeds = sources.list("join", options.join)
-    let name = try sources.optionalString("name", options.name, isUsed: listen != nil)
-    let secret = sources.secret("peer.secret", options.peerSecret)
-    let secretFile = try sources.optionalString(
-      "peer.secret.file", options.peerSecretFile, isUsed: listen != nil)
+  private static func peers(_ sources: inout SettingsSources, _ options: PeerOptions) throws -> Peers? {
+    let listen = try sources.read(options.peerListen)
+    let address = try sources.read(options.peerAddress, isUsed: listen != nil)
+    let seeds = try sources.read(options.join)
+    let name = try sources.read(options.name, isUsed: listen != nil)
+    let secret = try sources.read(options.peerSecret)
+    let secretFile = try sources.read(options.peerSecretFile, isUsed: listen != nil)
     let tls = try Self.peerTLS(&sources, options, isUsed: listen != nil)
-    let weight = try sources.int("weight", options.weight, default: 100, in: 1...65_535)
+    let weight = try sources.read(options.weight)
     guard let listen else {
       guard seeds.isEmpty else { throw ValidationError("--join needs --peer-listen") }
       return nil
@@ -233,11 +221,11 @@ package struct ServeSettings {
   }
 
   private static func peerTLS(
-    _ sources: inout SettingsSources, _ options: ServeOptions, isUsed: Bool
+    _ sources: inout SettingsSources, _ options: PeerOptions, isUsed: Bool
   ) throws -> (certificate: String, key: String, authority: String)? {
-    let certificate = try sources.optionalString("peer.certificate", options.peerCertificate, isUsed: isUsed)
-    let key = try sources.optionalString("peer.key", options.peerKey, isUsed: isUsed)
-    let authority = try sources.optionalString("peer.authority", options.peerAuthority, isUsed: isUsed)
+    let certificate = try sources.read(options.peerCertificate, isUsed: isUsed)
+    let key = try sources.read(options.peerKey, isUsed: isUsed)
+    let authority = try sources.read(options.peerAuthority, isUsed: isUsed)
     switch (certificate, key, authority) {
     case (nil, nil, nil): return nil
     case (let certificate?, let key?, let authority?): return (certificate, key, authority)

@@ -1,43 +1,44 @@
 import ArgumentParser
-package import Configuration
 import Foundation
 import Link
 import RoomCore
-import SystemPackage
 
-/// Looks up settings: options first, then the environment, then the file. An invalid value is an error and never
-/// replaced by a default.
-///
-/// Surrounding blanks and quotes are removed: see `String.bare`.
+/// The option that names the settings file.
+package struct ConfigOption: ParsableArguments {
+  @Option(help: ArgumentHelp("A JSON file with the servers' settings (default: STONEPOT_CONFIG).", valueName: "file"))
+  var config: String?
+
+  package init() {}
+}
+
+/// Looks up settings: options first, then the environment, then the file. An invalid value is an error. A value of
+/// the wrong JSON type, or a repeated name, gets a warning, because servers that run with such a file must still start.
 package struct SettingsSources {
-  private let reader: ConfigReader
+  /// In the order of precedence.
+  enum Origin: Comparable { case option, environment, file, defaultValue }
+
+  /// The variables with this program's prefix.
+  private let environment: [String: String]
+  private var file = SettingsFile()
   /// Names in the file's form: `token.secret`.
   private var known: Set<String> = ["config"]
-  private let inFile: Set<String>
-  /// Environment variables with this program's prefix.
-  private let variables: Set<String>
   private(set) var summary: [(name: String, value: String, isSet: Bool)] = []
+  private(set) var warnings: [String] = []
 
   private static let prefix = "STONEPOT_"
 
-  init(file: String?, environment: [String: String]) async throws {
-    let own = environment.filter { $0.key.hasPrefix(Self.prefix) && !Self.isOfService($0.key, $0.value) }
-    variables = Set(own.keys)
-    var providers: [any ConfigProvider] = [
-      EnvironmentVariablesProvider(environmentVariables: own).prefixKeys(with: "stonepot")
-    ]
-    var names: Set<String> = []
-    if let file = file ?? own[Self.prefix + "CONFIG"]?.bare, !file.isEmpty {
-      do {
-        names = Self.names(in: try JSONSerialization.jsonObject(with: Data(contentsOf: URL(fileURLWithPath: file))))
-        providers.append(try await FileProvider<JSONSnapshot>(filePath: FilePath(file)))
-      } catch {
-        let reason: Any = (error as? CocoaError)?.userInfo["NSDebugDescription"] ?? error
-        throw ValidationError("the settings file \(file) cannot be read: \(reason)")
-      }
+  /// - Parameter needsFile: if not, a file of `STONEPOT_CONFIG` that cannot be read only gets a warning.
+  package init(
+    _ option: ConfigOption, environment: [String: String] = ProcessInfo.processInfo.environment, needsFile: Bool = true
+  ) throws {
+    self.environment = environment.filter { $0.key.hasPrefix(Self.prefix) && !Self.isOfService($0.key, $0.value) }
+    guard let path = option.config ?? environment[Self.variable("config")]?.bare, !path.isEmpty else { return }
+    do {
+      file = try SettingsFile(path: path)
+      if let warning = file.syntaxWarning { warnings.append(warning) }
+    } catch  where !needsFile && option.config == nil {
+      warnings.append("\(error)")
     }
-    inFile = names
-    reader = ConfigReader(providers: providers)
   }
 
   /// Whether Kubernetes or Docker has set the variable, for a service whose name begins with `stonepot`.
@@ -49,22 +50,91 @@ package struct SettingsSources {
       || name.hasSuffix("_PORT") && value.contains("://")
   }
 
-  // MARK: - Names
+  // MARK: - Values
 
-  /// The dotted names of the settings in a JSON value: `{"token": {"secret": "…"}}` has `token.secret`.
-  private static func names(in value: Any, under path: [String] = []) -> Set<String> {
-    guard let fields = value as? [String: Any] else { return [path.joined(separator: ".")] }
-    return fields.reduce(into: []) { names, field in
-      names.formUnion(Self.names(in: field.value, under: path + [field.key]))
+  /// - Parameter isUsed: whether an optional setting has an effect. If not, it may be empty, as `${NAME:-}` leaves it.
+  package mutating func read<Value>(_ setting: Setting<Value>, isUsed: Bool = true) throws -> Value {
+    let (written, origin) = lookUp(setting)
+    var text = setting.kind == .exact || setting.kind == .secret ? written : written?.bare
+    if setting.kind == .optional, text == "" {
+      guard !isUsed, origin != .option else {
+        throw ValidationError("\(setting.name) is empty: set it, or leave it out")
+      }
+      text = nil
+    }
+    known.insert(setting.key)
+    summary.append((setting.name, setting.describe(text), origin != .defaultValue))
+    if origin == .file || origin == .defaultValue, let mistake = mistakeInFile(setting) {
+      warnings.append(
+        "in the settings file, \(setting.key) \(mistake). Using \(setting.name)=\(setting.describe(text))")
+    }
+    return try setting.parse(text)
+  }
+
+  /// If the file has the store in a form that is ignored, it takes what was meant. But a server that has already run
+  /// with that file keeps the default store, which has its data.
+  mutating func readStore(_ setting: Setting<StoreAddress>) throws -> (address: StoreAddress, origin: Origin) {
+    var (setting, origin) = (setting, origin(of: setting))
+    let (value, ignored) = file.lookUp(setting.key)
+    if origin == .defaultValue, !StoreFiles.exists(StoreAddress.defaultPath),
+      let meant = ([value] + ignored).lazy.compactMap({ $0?.onlyText }).first(where: { (try? StoreAddress($0)) != nil })
+    {
+      (setting.defaultText, origin) = (meant, .file)
+    }
+    return (try read(setting), origin)
+  }
+
+  package func isGiven(_ setting: Setting<some Any>) -> Bool { origin(of: setting) != .defaultValue }
+
+  func origin<Value>(of setting: Setting<Value>) -> Origin { lookUp(setting).origin }
+
+  /// For commands other than servers, which log them.
+  func printWarnings() {
+    for warning in warnings { FileHandle.standardError.write(Data("Warning: \(warning)\n".utf8)) }
+  }
+
+  private func lookUp(_ setting: Setting<some Any>) -> (text: String?, origin: Origin) {
+    if let text = setting.option { return (text, .option) }
+    if let text = environment[Self.variable(setting.key)] { return (text, .environment) }
+    let text: String? =
+      switch (file.lookUp(setting.key).value, setting.kind) {
+      case (.text(let text)?, _): text
+      case (.texts(let texts)?, .list): texts.joined(separator: ",")
+      case (_, .secret): nil
+      case (.bool(false)?, .textOrOff): "off"
+      case (.bool(let isOn)?, _): isOn ? "1" : "0"
+      case (.number(let text)?, _): text
+      default: nil
+      }
+    return text.map { ($0, .file) } ?? (setting.defaultText, .defaultValue)
+  }
+
+  private func mistakeInFile(_ setting: Setting<some Any>) -> String? {
+    let (value, ignored) = file.lookUp(setting.key)
+    guard ignored.isEmpty else {
+      return
+        #"is replaced by another field. Write each name once, and "a.b" for a setting whose parent "a" has a value"#
+    }
+    return switch (value, setting.kind) {
+    case (nil, _), (.text?, _), (.texts?, .list), (.bool?, .flag), (.bool(false)?, .textOrOff): nil
+    case (.number?, .secret): "is a number, and must be a string"
+    case (.number?, _), (.null?, _): nil
+    case (.bool?, _): "cannot be true or false"
+    case (.numbers?, .list): "must have strings"
+    case (.texts?, _), (.numbers?, _): "cannot be an array"
     }
   }
+
+  // MARK: - Names
+
+  private static func variable(_ key: String) -> String { prefix + key.uppercased().replacing(".", with: "_") }
 
   /// Must be called after all settings have been looked up.
   ///
   /// - Returns: unknown variables with this program's prefix.
   /// - Throws: if the file contains unknown settings, or a variable is misspelt.
   func checkNames() throws -> [String] {
-    let unknown = inFile.subtracting(known).sorted()
+    let unknown = file.names.subtracting(known).sorted()
     guard unknown.isEmpty else {
       let names = unknown.map { name in
         Self.closest(to: name.lowercased().replacing(/[-_]/, with: "."), among: known).map {
@@ -74,8 +144,8 @@ package struct SettingsSources {
       }
       throw ValidationError("the settings file has unknown settings: \(names.joined(separator: ", "))")
     }
-    let settings = Set(known.map { Self.prefix + $0.uppercased().replacing(".", with: "_") })
-    let strangers = variables.subtracting(settings).sorted()
+    let settings = Set(known.map(Self.variable))
+    let strangers = Set(environment.keys).subtracting(settings).sorted()
     for name in strangers {
       guard let meant = Self.closest(to: name, among: settings) else { continue }
       throw ValidationError("the environment has \(name), which is not a setting. Did you mean \(meant)?")
@@ -90,116 +160,19 @@ package struct SettingsSources {
     guard let found, found.distance <= min(2, (length + 1) / 3) else { return nil }
     return found.name
   }
+}
 
-  // MARK: - Values
+extension Setting {
+  /// The name in the file.
+  fileprivate var key: String { name.replacing("-", with: ".") }
+}
 
-  package mutating func string(
-    _ key: ConfigKey, _ option: String?, default fallback: String, shownAs shown: (String) -> String = { $0 }
-  ) -> String {
-    let value = option?.bare ?? text(key) ?? fallback
-    note(key, shown(value), isOption: option != nil)
-    return value
-  }
-
-  /// A name that is stored or compared, and so must match exactly.
-  mutating func name(
-    _ key: ConfigKey, _ option: String?, default fallback: String, shownAs shown: (String) -> String = { $0 }
-  ) -> String {
-    let value = option ?? raw(key) ?? fallback
-    note(key, shown(value), isOption: option != nil)
-    return value
-  }
-
-  package func isGiven(_ key: ConfigKey, _ option: String?) -> Bool { option != nil || raw(key) != nil }
-
-  /// - Parameter isUsed: whether the setting has an effect. If not, it may be empty, as `${NAME:-}` leaves it.
-  /// - Returns: nil if it is not set.
-  package mutating func optionalString(_ key: ConfigKey, _ option: String?, isUsed: Bool = true) throws -> String? {
-    var value = option?.bare ?? text(key)
-    if value == "", option == nil, !isUsed { value = nil }
-    guard value != "" else {
-      throw ValidationError("\(Self.name(of: key)) is empty: set it, or leave it out")
+extension SettingsFile.Value {
+  fileprivate var onlyText: String? {
+    switch self {
+    case .text(let text): text
+    case .texts(let texts) where texts.count == 1: texts.first
+    default: nil
     }
-    note(key, value ?? "unset", isOption: option != nil)
-    return value
   }
-
-  package mutating func list(_ key: ConfigKey, _ option: String?) -> [String] {
-    let value = option?.bare ?? reader.stringArray(forKey: key)?.joined(separator: ",").bare ?? text(key) ?? ""
-    note(key, value, isOption: option != nil)
-    return value.split(separator: ",").map { String($0).bare }.filter { !$0.isEmpty }
-  }
-
-  /// The text as written. Surrounding blanks are handled when it is compared.
-  package mutating func secret(_ key: ConfigKey, _ option: String?) -> String? {
-    let value = option ?? reader.string(forKey: key, isSecret: true)
-    note(key, value == nil ? "unset" : "********", isOption: option != nil)
-    return value
-  }
-
-  package mutating func flag(_ key: ConfigKey, _ option: Bool) throws -> Bool {
-    var value = option
-    if !option, let found = text(key) {
-      switch found.lowercased() {
-      case "true", "yes", "1": value = true
-      case "false", "no", "0": value = false
-      default: throw ValidationError("\(Self.name(of: key)) must be true or false")
-      }
-    }
-    note(key, "\(value)", isOption: option)
-    return value
-  }
-
-  package mutating func int(_ key: ConfigKey, _ option: Int?, default fallback: Int, in range: ClosedRange<Int>) throws
-    -> Int
-  {
-    let value = try number(key, option, in: range) ?? fallback
-    note(key, "\(value)", isOption: option != nil)
-    return value
-  }
-
-  mutating func optionalInt(_ key: ConfigKey, _ option: Int?, in range: ClosedRange<Int>) throws -> Int? {
-    let value = try number(key, option, in: range)
-    note(key, value.map { "\($0)" } ?? "automatic", isOption: option != nil)
-    return value
-  }
-
-  /// - Returns: nil for `off`.
-  package mutating func limit(
-    _ key: ConfigKey, _ option: String?, default fallback: String, atMost most: Int = 1 << 30
-  ) throws -> Int? {
-    let text = string(key, option, default: fallback)
-    if text.lowercased() == "off" { return nil }
-    guard let value = Int(text), (1...most).contains(value) else {
-      throw ValidationError("--\(Self.name(of: key)) must be a number from 1 to \(most), or off")
-    }
-    return value
-  }
-
-  private func number(_ key: ConfigKey, _ option: Int?, in range: ClosedRange<Int>) throws -> Int? {
-    guard option != nil || raw(key) != nil else { return nil }
-    guard let value = option ?? text(key).flatMap({ Int($0) }) else {
-      throw ValidationError("\(Self.name(of: key)) must be a whole number")
-    }
-    guard range.contains(value) else {
-      throw ValidationError("\(Self.name(of: key)) must be from \(range.lowerBound) to \(range.upperBound)")
-    }
-    return value
-  }
-
-  private func text(_ key: ConfigKey) -> String? { raw(key)?.bare }
-
-  /// The value as text, because the file may contain a number.
-  private func raw(_ key: ConfigKey) -> String? {
-    reader.string(forKey: key) ?? reader.int(forKey: key).map { "\($0)" }
-      ?? reader.double(forKey: key).map { "\($0)" } ?? reader.bool(forKey: key).map { "\($0)" }
-  }
-
-  private mutating func note(_ key: ConfigKey, _ value: String, isOption: Bool) {
-    let path = key.components.joined(separator: ".")
-    known.insert(path)
-    summary.append((Self.name(of: key), value, isOption || inFile.contains(path) || raw(key) != nil))
-  }
-
-  private static func name(of key: ConfigKey) -> String { key.components.joined(separator: "-") }
 }

@@ -1,30 +1,7 @@
 import ArgumentParser
-import Configuration
 import Foundation
 import Link
 import Outgoing
-
-/// The options for traces; see docs/operate/monitoring.md.
-struct TraceOptions: ParsableArguments {
-  @Option(
-    help: ArgumentHelp(
-      "Send traces to this collector, by OTLP over HTTP: http://127.0.0.1:4318/v1/traces.", valueName: "url"))
-  var traceEndpoint: String?
-
-  @Option(help: ArgumentHelp("Headers for the collector, separated by commas.", valueName: "name=value,…"))
-  var traceHeaders: String?
-
-  @Option(
-    help: ArgumentHelp(
-      "The share of requests and operations without a traceparent that is traced (default: 1).", valueName: "0…1"))
-  var traceRatio: String?
-
-  @Option(
-    help: ArgumentHelp(
-      "Maximum traces per second by --trace-ratio, and again with a traceparent; 1 to 10000 (default: 100).",
-      valueName: "n"))
-  var traceRate: Int?
-}
 
 struct TraceSettings {
   let endpoint: OutgoingURL
@@ -33,15 +10,14 @@ struct TraceSettings {
   let perSecond: Int
 
   /// Nil without a collector.
-  init?(_ sources: inout SettingsSources, _ options: TraceOptions) throws {
-    // Some collectors have their key in the URL.
-    let url = sources.secret("trace.endpoint", options.traceEndpoint)?.bare ?? ""
+  init?(_ sources: inout SettingsSources, _ options: TelemetryOptions) throws {
+    let url = try sources.read(options.traceEndpoint)?.bare ?? ""
     headers = try Self.headers(
-      sources.secret("trace.headers", options.traceHeaders)?.bare ?? "")
-    guard let ratio = Double(sources.string("trace.ratio", options.traceRatio, default: "1")), (0...1).contains(ratio)
+      sources.read(options.traceHeaders)?.bare ?? "")
+    guard let ratio = Double(try sources.read(options.traceRatio)), (0...1).contains(ratio)
     else { throw ValidationError("--trace-ratio must be a number from 0 to 1, like 0.01") }
     self.ratio = ratio
-    perSecond = try sources.int("trace.rate", options.traceRate, default: 100, in: 1...10_000)
+    perSecond = try sources.read(options.traceRate)
     if url.isEmpty { return nil }
     let hasPath = url.wholeMatch(of: #/[a-z]+://[^/?]+/?/#) == nil
     do throws(OutgoingURL.Invalid) {

@@ -1,22 +1,23 @@
 import ArgumentParser
-import Configuration
 import Link
 import Outgoing
 import Server
 
 struct WebhookOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("Where nodes send the events that the rules choose (default: nowhere).", valueName: "url"))
-  var webhook: String?
+  // A URL may contain a secret, too.
+  @Option(
+    .secret("webhook", valueName: "url", help: "Where nodes send the events that the rules choose (default: nowhere)"))
+  var webhook: Setting<String?>
 
   @Option(
-    help: ArgumentHelp(
-      "Signs them: \(WebhookSecret.form), or several with commas. Better set in the environment.", valueName: "secret"))
-  var webhookSecret: String?
+    .secret(
+      "webhook-secret", valueName: "secret",
+      help: "Signs them: \(WebhookSecret.form), or several with commas. Better set in the environment"))
+  var webhookSecret: Setting<String?>
 
   /// - Returns: nil without a URL.
   func endpoint(_ sources: inout SettingsSources) throws -> WebhookSender.Endpoint? {
-    // A URL may contain a secret, too.
-    let (url, list) = (sources.secret("webhook", webhook), sources.secret("webhook.secret", webhookSecret))
+    let (url, list) = (try sources.read(webhook), try sources.read(webhookSecret))
     guard let url = url?.bare, !url.isEmpty else { return nil }
     let texts = (list ?? "").bare.split(separator: ",")
     let secrets = texts.compactMap { WebhookSecret(parsing: String($0).bare) }

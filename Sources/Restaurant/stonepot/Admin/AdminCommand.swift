@@ -6,11 +6,9 @@ struct AdminCommand: AsyncParsableCommand {
     commandName: "admin",
     abstract: "Inspect a running cluster, move its slots, and manage tenants, keys, staff and webhooks.",
     discussion: OrderServer.adminDiscussion,
-    subcommands: [
-      AdminMembers<OrderServer>.self, AdminSlots<OrderServer>.self, AdminView.self, AdminDrain<OrderServer>.self,
-      AdminMove<OrderServer>.self, AdminQuarantine<OrderServer>.self, AdminTenants.self, AdminSetupLink.self,
-      AdminKeys.self, AdminTokenKeys<OrderServer>.self, AdminRoomToken<OrderServer>.self, AdminMenu.self,
-      AdminStaff.self, AdminWebhooks.self,
+    subcommands: OrderServer.adminCommands + [
+      AdminView.self, AdminTenants.self, AdminSetupLink.self, AdminKeys.self, AdminMenu.self, AdminStaff.self,
+      AdminWebhooks.self,
     ])
 }
 

@@ -22,7 +22,7 @@ struct AuditMoney: AsyncParsableCommand {
       64 wrong usage.
       """)
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Option(help: ArgumentHelp("Only this tenant's bills and invoices.", valueName: "id"))
   var tenant: String?
@@ -54,7 +54,7 @@ struct AuditMoney: AsyncParsableCommand {
       var audit = MoneyCheck()
       try audit.add(stripeReport, of: .stripe)
       try audit.add(razorpayReport, of: .razorpay)
-      try await store.withStore(takesLong: true) { store in
+      try await storeOptions.locate().withStore(takesLong: true) { store in
         guard try await store.hasCurrentRecords() else {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")

@@ -22,12 +22,12 @@ struct AuditRooms: AsyncParsableCommand {
       Exit codes: 0 nothing is missing; 1 there are findings, one per line; 2 the store cannot be opened or read; 64 wrong usage.
       """)
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   func run() async throws {
     try await endWithFindings {
       var audit = RecordAudit()
-      try await store.withStore { store in
+      try await storeOptions.locate().withStore { store in
         guard try await store.hasCurrentRecords() else {
           throw StartFailure(
             message: "the store has no records yet, or an earlier program's: start a server on it once to upgrade it")

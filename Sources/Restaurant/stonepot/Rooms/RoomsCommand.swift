@@ -46,7 +46,7 @@ private struct ListRooms: AsyncParsableCommand {
     commandName: "ls", abstract: "List rooms with slot, number of events and last change.",
     discussion: "Example: stonepot rooms ls --limit 20")
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Option(help: "The maximum number of rooms.")
   var limit = 1000
@@ -59,7 +59,7 @@ private struct ListRooms: AsyncParsableCommand {
       guard let room = RoomID(name) else { throw ValidationError("\(name) is not a room's name") }
       return room
     }
-    try await store.withStore { store in
+    try await storeOptions.locate().withStore { store in
       for room in try await store.rooms(after: beginning, limit: limit) {
         let changed = Date(timeIntervalSince1970: Double(room.updatedAt.millis) / 1000).ISO8601Format()
         print("\(room.room)\tslot \(room.slot)\t\(room.head) events\t\(changed)")
@@ -73,7 +73,7 @@ private struct ShowRoom: AsyncParsableCommand {
     commandName: "show", abstract: "Show a room's state as JSON, or its events.",
     discussion: "Example: stonepot rooms show test_session --events")
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Argument(help: "The room's name.")
   var room: String
@@ -82,7 +82,7 @@ private struct ShowRoom: AsyncParsableCommand {
   var events = false
 
   func run() async throws {
-    try await store.withStore { try await show(try roomID(room), from: $0) }
+    try await storeOptions.locate().withStore { try await show(try roomID(room), from: $0) }
   }
 
   private func show(_ id: RoomID, from store: any RoomStore) async throws {
@@ -118,13 +118,13 @@ private struct ExportRooms: AsyncParsableCommand {
       Example: stonepot rooms export > rooms.jsonl
       """)
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Argument(help: "The rooms' names (default: all rooms).")
   var rooms: [String] = []
 
   func run() async throws {
-    try await store.withStore { store in
+    try await storeOptions.locate().withStore { store in
       if rooms.isEmpty {
         try await store.forEachRoom { try await export($0, from: store) }
         tellOfRecords("these are the rooms alone; stonepot store export has the records as well")
@@ -145,7 +145,7 @@ private struct ImportRooms: AsyncParsableCommand {
     commandName: "import", abstract: "Import exported rooms. No server may be using the store.",
     discussion: "Example: stonepot rooms import rooms.jsonl --store sqlite:new.sqlite")
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Argument(help: "A file of exported rooms; - for standard input.")
   var file: String
@@ -153,7 +153,7 @@ private struct ImportRooms: AsyncParsableCommand {
   func run() async throws {
     var lines = try LineReader(file)
     var count = 0
-    try await store.withStore(mode: .exclusive) { store in
+    try await storeOptions.locate().withStore(mode: .exclusive) { store in
       while let line = try lines.next() {
         let (room, stored, _) = try RoomExport.read(line)
         // A room that cannot be replayed is refused before anything is written.

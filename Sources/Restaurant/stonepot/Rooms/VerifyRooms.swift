@@ -14,7 +14,7 @@ struct VerifyRooms: AsyncParsableCommand {
       Exit codes: 0 nothing is wrong; 1 there are findings; 2 the file cannot be opened or read; 64 wrong usage.
       """)
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Argument(help: "The room's name (default: all rooms).")
   var room: String?
@@ -22,7 +22,7 @@ struct VerifyRooms: AsyncParsableCommand {
   func run() async throws {
     try await endWithFindings {
       var findings = 0
-      try await store.withStore { store in
+      try await storeOptions.locate().withStore { store in
         guard let store = store as? SQLiteStore else {
           throw StartFailure(message: "only a store in a file can be verified")
         }

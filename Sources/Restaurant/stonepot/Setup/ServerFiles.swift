@@ -45,7 +45,7 @@ struct ServerFiles {
   }
 
   var listen: PeerAddress {
-    get throws { try SettingForms.listenAddress(self["listen"] ?? "127.0.0.1:1999") }
+    get throws { try SettingForms.listenAddress(self["listen"] ?? Setting.listen.defaultText ?? "") }
   }
 
   /// - Parameter value: nil removes the setting.

@@ -138,7 +138,7 @@ struct SetupPlan {
 
   /// Beside the store, where the server may write. An owner's `off` stays.
   private mutating func planBackups() throws {
-    let store = server["store"] ?? "sqlite:data/stonepot.sqlite"
+    let store = server["store"] ?? "sqlite:\(StoreAddress.defaultPath)"
     guard server["backups"] == nil, store.hasPrefix("sqlite:") else { return }
     let path = store.dropFirst("sqlite:".count)
     try set("backups", to: (path.lastIndex(of: "/").map { String(path[...$0]) } ?? "") + "backups")

@@ -15,7 +15,7 @@ struct RewritePhones: AsyncParsableCommand {
       Example: stonepot store phones --to e164 --country-code 91 --store sqlite:data/stonepot.sqlite
       """)
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOption
 
   @Option(help: ArgumentHelp("The new form, as for --phone: ten-digits or e164.", valueName: "form"))
   var to: String
@@ -32,7 +32,7 @@ struct RewritePhones: AsyncParsableCommand {
 
   func run() async throws {
     guard let form = PhoneForm(option: to) else { preconditionFailure("\(to) was validated") }
-    try await store.withStore(mode: .exclusive, takesLong: true) { store in
+    try await storeOptions.locate().withStore(mode: .exclusive, takesLong: true) { store in
       let directory = Directory(store: store, now: { WallClock().now() }, makeID: randomName)
       let count = try await directory.personalData.rewritePhones(to: form, countryCode: countryCode)
       print("customers whose number has the form \(to): \(count.found)")

@@ -7,11 +7,7 @@ struct StoreCommand: AsyncParsableCommand {
     abstract:
       "Export, import, check, migrate, back up and restore a store, hold its feature level, or convert phone numbers.",
     discussion: "Example: stonepot store export --store sqlite:data/stonepot.sqlite > store.jsonl",
-    subcommands: [
-      ExportStore<OrderServer>.self, ImportStore<OrderServer>.self, CheckStore<OrderServer>.self, MigrateStore.self,
-      HoldStore.self, FinalizeStore.self, BackUpStore<OrderServer>.self, RestoreStore<OrderServer>.self,
-      NewHistory<OrderServer>.self, RewritePhones.self,
-    ])
+    subcommands: OrderServer.storeCommands + [RewritePhones.self])
 }
 
 typealias StoreOption = StoreOptions<OrderServer>

@@ -109,7 +109,10 @@ package struct AdminClient {
         .connect(host: host, port: port).get()
     } catch {
       promise.fail(error)
-      throw StartFailure(message: "\(host):\(port) cannot be reached: \(error)")
+      let failures = error as? NIOConnectionError
+      let cause = failures.flatMap { $0.connectionErrors.first?.error ?? $0.dnsAError } ?? error
+      let reason = (cause as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(cause)"
+      throw StartFailure(message: "\(host):\(port) cannot be reached: \(reason). Is a server running at --url?")
     }
     let timeout = loop.scheduleTask(in: Self.answerTimeout) {
       promise.fail(StartFailure(message: "no answer within \(Self.answerTimeout.nanoseconds / 1_000_000_000) s"))

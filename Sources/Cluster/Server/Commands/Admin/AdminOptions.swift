@@ -11,16 +11,18 @@ package struct AdminOptions: ParsableArguments {
       "For https: a PEM file with certificate authorities (default: the system's).", valueName: "path"))
   var authority: String?
 
-  @Option(help: ArgumentHelp("A file with the admin token.", valueName: "path"))
-  var adminTokenFile: String?
+  @Option(.adminTokenFile) var adminTokenFile: Setting<String?>
+  @OptionGroup var config: ConfigOption
 
   package init() {}
 
   /// The admin token; nil if none is given.
   package func token() throws -> String? {
-    let environment = ProcessInfo.processInfo.environment
-    let file = adminTokenFile ?? environment["STONEPOT_ADMIN_TOKEN_FILE"]
-    return try file.map(readAdminToken) ?? environment["STONEPOT_ADMIN_TOKEN"]?.bare
+    var sources = try SettingsSources(config, needsFile: false)
+    let (token, file) = (try sources.read(.adminToken), try sources.read(adminTokenFile, isUsed: false))
+    sources.printWarnings()
+    guard let file, sources.origin(of: adminTokenFile) <= sources.origin(of: .adminToken) else { return token?.bare }
+    return try readAdminToken(file)
   }
 
   package func client() throws -> AdminClient { try AdminClient(url: url, authority: authority, token: try token()) }

@@ -1,5 +1,4 @@
 package import ArgumentParser
-import Foundation
 import Gateway
 import Link
 import RoomCore
@@ -24,11 +23,9 @@ package struct AdminRoomToken<Application: CommandApplication>: AsyncParsableCom
   @Option(help: ArgumentHelp("How long it is valid, at most a year.", valueName: "seconds"))
   var lifetime = 3600
 
-  @Option(help: ArgumentHelp("The servers' key file (default: STONEPOT_TOKEN_KEYS).", valueName: "path"))
-  var tokenKeys: String?
-
-  @Option(help: ArgumentHelp("The servers' audience (default: STONEPOT_TOKEN_AUDIENCE).", valueName: "name"))
-  var tokenAudience: String?
+  @Option(.tokenKeys) var tokenKeys: Setting<String?>
+  @Option(.tokenAudience) var tokenAudience: Setting<String?>
+  @OptionGroup var config: ConfigOption
 
   package init() {}
 
@@ -38,12 +35,14 @@ package struct AdminRoomToken<Application: CommandApplication>: AsyncParsableCom
       throw ValidationError("--participant must have \(ParticipantID.form)")
     }
     guard (1...31_536_000).contains(lifetime) else { throw ValidationError("--lifetime must be 1 to 31536000") }
-    let environment = ProcessInfo.processInfo.environment
-    let (secret, keys) = (environment["STONEPOT_TOKEN_SECRET"], tokenKeys ?? environment["STONEPOT_TOKEN_KEYS"]?.bare)
+    var sources = try SettingsSources(config, needsFile: false)
+    let (secret, keys) = (try sources.read(.tokenSecret), try sources.read(tokenKeys, isUsed: false))
+    let audience = try sources.read(tokenAudience, isUsed: false)
+    sources.printWarnings()
     guard secret != nil || keys != nil else { throw ValidationError("give --token-keys, or set STONEPOT_TOKEN_SECRET") }
     let tokens = try await RoomTokens(
       secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) },
-      audience: tokenAudience ?? environment["STONEPOT_TOKEN_AUDIENCE"]?.bare)
+      audience: audience)
     let end = WallClock().now().advanced(by: .seconds(lifetime))
     print(
       try await tokens.sign(

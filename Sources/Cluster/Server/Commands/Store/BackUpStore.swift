@@ -14,7 +14,7 @@ package struct BackUpStore<Application: CommandApplication>: AsyncParsableComman
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   @Argument(help: "The new file, for `\(Application.programName) store restore`.", completion: .file())
   var file: String
@@ -22,7 +22,8 @@ package struct BackUpStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
-    guard case .sqlite(let path) = try StoreAddress(store.store) else {
+    let store = try storeOptions.locate()
+    guard case .sqlite(let path) = store.address else {
       throw ValidationError("only an SQLite store can be copied to a file. For PostgreSQL use pg_dump, or store export")
     }
     guard !StoreFiles.exists(file) else { throw StartFailure(message: "\(file) exists: name a new file") }

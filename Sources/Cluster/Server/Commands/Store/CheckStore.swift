@@ -20,7 +20,7 @@ package struct CheckStore<Application: CommandApplication>: AsyncParsableCommand
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   @Argument(
     help: "A file that `\(Application.programName) store export` has written; - for standard input.",
@@ -49,7 +49,7 @@ package struct CheckStore<Application: CommandApplication>: AsyncParsableCommand
         note(program: input.program)
         while let entry = try input.next() { look(entry) }
       } else {
-        try await store.withStore(takesLong: true) { store in
+        try await storeOptions.locate().withStore(takesLong: true) { store in
           note(program: store.identity.roomProgram)
           try await store.readAll({ _ in }, look)
           for table in try await (store as? PostgresStore)?.tablesWithLaggingSequences() ?? [] {

@@ -14,11 +14,12 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   package init() {}
 
   package func run() async throws {
+    let store = try storeOptions.locate()
     let output = LineWriter(.standardOutput)
     let count = Mutex(StoreText.Count())
     try await store.withStore(takesLong: true) { store in
@@ -72,7 +73,7 @@ package struct ImportStore<Application: CommandApplication>: AsyncParsableComman
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   @Argument(
     help: "A file that `\(Application.programName) store export` has written; - for standard input.",
@@ -82,6 +83,7 @@ package struct ImportStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
+    let store = try storeOptions.locate()
     let input = try StoreFile(file, hint: Application.commandTexts.otherExport)
     if let program = input.program, program != StoreIdentity.roomProgram(of: store.clusterName) {
       throw StartFailure(message: "\(file) has \(program) rooms: use `\(program) store import`")

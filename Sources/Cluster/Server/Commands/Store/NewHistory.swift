@@ -15,23 +15,24 @@ package struct NewHistory<Application: CommandApplication>: AsyncParsableCommand
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   package init() {}
 
   package func run() async throws {
-    if case .sqlite(let path) = try StoreAddress(store.store), !FileManager.default.fileExists(atPath: path) {
+    let store = try storeOptions.locate()
+    if case .sqlite(let path) = store.address, !FileManager.default.fileExists(atPath: path) {
       throw StartFailure(message: "there is no \(path)")
     }
-    try await requireStore()
+    try await require(store)
     let name = randomName()
     try await store.withStore(mode: .exclusive) { try await $0.renewHistory(name) }
     print("the store has the new history \(name)")
   }
 
   /// Opening a database for writing would create a store in a mistyped one.
-  private func requireStore() async throws {
-    guard case .postgres = try StoreAddress(store.store) else { return }
+  private func require(_ store: StoreLocation<Application>) async throws {
+    guard case .postgres = store.address else { return }
     do {
       try await store.withStore { _ in }
     } catch let failure as StartFailure where !failure.message.contains("no Stonepot store") {

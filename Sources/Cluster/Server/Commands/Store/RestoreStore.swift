@@ -15,7 +15,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
         """)
   }
 
-  @OptionGroup var store: StoreOptions<Application>
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   @Argument(
     help: "A backup, or a file that SQLite's VACUUM INTO has written.",
@@ -28,7 +28,8 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
   package init() {}
 
   package func run() async throws {
-    guard case .sqlite(let given) = try StoreAddress(store.store) else {
+    let store = try storeOptions.locate()
+    guard case .sqlite(let given) = store.address else {
       throw ValidationError(
         "only an SQLite store can be restored from a file. For PostgreSQL use pg_restore, or store import")
     }
@@ -47,7 +48,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
     let check: ContentCheck<Application>
     let replaced: String?
     do {
-      check = try await prepare(folder.unfinished)
+      check = try await prepare(folder.unfinished, cluster: store.clusterName)
       StoreFiles(path: folder.unfinished).giveToOwnerOfFolder()
       replaced = try setAside(target, in: folder)
     } catch {
@@ -94,14 +95,14 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
   private static func isFolder(_ path: String) -> Bool { access(path + "/.", F_OK) == 0 }
 
   /// Makes a store at `copy` that is ready for a server.
-  private func prepare(_ copy: String) async throws -> ContentCheck<Application> {
+  private func prepare(_ copy: String, cluster: String) async throws -> ContentCheck<Application> {
     if FileManager.default.fileExists(atPath: file + "-wal") {
       // Refuses the log of another file.
-      let source = SQLiteConfiguration(path: file, cluster: store.clusterName, history: "", mode: .readOnly)
+      let source = SQLiteConfiguration(path: file, cluster: cluster, history: "", mode: .readOnly)
       try await SQLiteStore.open(source).close()
     }
     try StoreCopy.write(URL(fileURLWithPath: file).path, to: copy, leaving: { _ in 0 })
-    var configuration = SQLiteConfiguration(path: copy, cluster: store.clusterName, history: randomName())
+    var configuration = SQLiteConfiguration(path: copy, cluster: cluster, history: randomName())
     configuration.records = Application.migrations
     let restored = try await SQLiteStore.open(configuration)
     try await restored.renewHistory(randomName())

@@ -4,18 +4,35 @@ package import Logging
 package import Store
 
 package struct StoreOptions<Application: CommandApplication>: ParsableArguments {
-  @Option(help: ArgumentHelp("The store: sqlite:path or postgres://….", valueName: "address"))
-  package var store = "sqlite:data/stonepot.sqlite"
-
-  @Option(help: ArgumentHelp("The cluster's name.", valueName: "name"))
-  var cluster = "stonepot"
+  @Option(.store) var store: Setting<StoreAddress>
+  @Option(.cluster) var cluster: Setting<String>
+  @OptionGroup var config: ConfigOption
 
   package init() {}
 
-  /// The name in the store. `--cluster` is that, or as it is given to the servers.
-  var clusterName: String {
-    cluster.hasSuffix(Application.clusterSuffix) ? cluster : cluster + Application.clusterSuffix
+  /// Finds the store as a server does, and names it on standard error.
+  ///
+  /// With `--store` it prints no name: the log of a container, which has both outputs, may be an export.
+  package func locate() throws -> StoreLocation<Application> {
+    var sources = try SettingsSources(config, needsFile: store.option == nil)
+    let ((address, origin), name) = (try sources.readStore(store), try sources.read(cluster))
+    sources.printWarnings()
+    let sourceNames: [SettingsSources.Origin: String] = [
+      .environment: "from STONEPOT_STORE", .file: "from the settings file", .defaultValue: "the default of --store",
+    ]
+    if let source = sourceNames[origin] {
+      FileHandle.standardError.write(Data("Using the store \(address) (\(source))\n".utf8))
+    }
+    // `--cluster` is the name in the store, or as it is given to the servers.
+    let suffix = name.hasSuffix(Application.clusterSuffix) ? "" : Application.clusterSuffix
+    return StoreLocation(address: address, clusterName: name + suffix)
   }
+}
+
+package struct StoreLocation<Application: CommandApplication>: Sendable {
+  let address: StoreAddress
+  /// The name in the store.
+  let clusterName: String
 
   /// Opens the store, runs the body and closes the store. The parameters are those of `StoreAddress.open`.
   package func withStore(
@@ -23,7 +40,6 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
     takesLong: Bool = false, logger: Logger? = nil, _ body: (any RoomStore & RecordStore) async throws -> Void
   ) async throws {
     do {
-      let address = try StoreAddress(store)
       let store = try await address.open(
         cluster: clusterName, mode: mode, records: records, takesLong: takesLong, logger: logger)
       if mode != .readOnly, case .sqlite(let path) = address { StoreFiles(path: path).giveToOwnerOfFolder() }

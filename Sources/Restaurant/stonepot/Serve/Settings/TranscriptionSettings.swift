@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 import Dictation
 import Foundation
 import Link
@@ -8,40 +7,45 @@ import Server
 
 /// The options for turning speech into text; see docs/operate/voice.md.
 struct TranscriptionOptions: ParsableArguments {
+  // Some servers have their key in the URL.
   @Option(
-    help: ArgumentHelp(
-      "Send guests' recordings to this server with OpenAI's API: https://api.openai.com (default: none).",
-      valueName: "url"))
-  var transcriptionURL: String?
+    .secret(
+      "transcription-url", valueName: "url",
+      help: "Send guests' recordings to this server with OpenAI's API: https://api.openai.com (default: none)"))
+  var transcriptionURL: Setting<String?>
 
-  @Option(help: ArgumentHelp("That server's model (default: gpt-transcribe).", valueName: "name"))
-  var transcriptionModel: String?
-
-  @Option(help: ArgumentHelp("The key for that server. Better set in the environment or a file.", valueName: "key"))
-  var transcriptionKey: String?
-
-  @Option(help: ArgumentHelp("A file with that key.", valueName: "path"))
-  var transcriptionKeyFile: String?
+  @Option(.text("transcription-model", default: "gpt-transcribe", valueName: "name", help: "That server's model"))
+  var transcriptionModel: Setting<String>
 
   @Option(
-    help: ArgumentHelp(
-      "Recordings per day for a tenant's guests, and again for its staff (default: 1000).", valueName: "n|off"))
-  var transcriptionLimit: String?
+    .secret(
+      "transcription-key", valueName: "key", help: "The key for that server. Better set in the environment or a file"))
+  var transcriptionKey: Setting<String?>
 
-  @Option(help: ArgumentHelp("How long that server may take for a recording (default: 15).", valueName: "seconds"))
-  var transcriptionTimeout: Int?
+  @Option(.optional("transcription-key-file", valueName: "path", help: "A file with that key"))
+  var transcriptionKeyFile: Setting<String?>
+
+  @Option(
+    .limit(
+      "transcription-limit", default: 1000, help: "Recordings per day for a tenant's guests, and again for its staff"))
+  var transcriptionLimit: Setting<Int?>
+
+  @Option(
+    .seconds(
+      "transcription-timeout", default: .seconds(15), in: 1...300, help: "How long that server may take for a recording"
+    ))
+  var transcriptionTimeout: Setting<Duration>
 }
 
 extension TranscriptionServer {
   /// Nil without a URL.
   init?(_ sources: inout SettingsSources, _ options: TranscriptionOptions) throws {
-    // Some servers have their key in the URL.
-    let url = sources.secret("transcription.url", options.transcriptionURL)?.bare ?? ""
-    let model = sources.string("transcription.model", options.transcriptionModel, default: "gpt-transcribe")
-    var key = sources.secret("transcription.key", options.transcriptionKey)?.bare ?? ""
-    let file = try sources.optionalString("transcription.key.file", options.transcriptionKeyFile, isUsed: !url.isEmpty)
-    let limit = try sources.limit("transcription.limit", options.transcriptionLimit, default: "1000")
-    let timeout = try sources.int("transcription.timeout", options.transcriptionTimeout, default: 15, in: 1...300)
+    let url = try sources.read(options.transcriptionURL)?.bare ?? ""
+    let model = try sources.read(options.transcriptionModel)
+    var key = try sources.read(options.transcriptionKey)?.bare ?? ""
+    let file = try sources.read(options.transcriptionKeyFile, isUsed: !url.isEmpty)
+    let limit = try sources.read(options.transcriptionLimit)
+    let timeout = try sources.read(options.transcriptionTimeout)
     if url.isEmpty { return nil }
     if let file {
       guard key.isEmpty else { throw ValidationError("give either --transcription-key or --transcription-key-file") }
@@ -57,7 +61,7 @@ extension TranscriptionServer {
     }
     self.init(
       url: try Self.endpoint(url), model: model, key: key.isEmpty ? nil : key, recordingsPerDay: limit,
-      timeout: .seconds(timeout))
+      timeout: timeout)
   }
 
   private static func isOneWord(_ text: String) -> Bool { text.utf8.allSatisfy { 0x21...0x7E ~= $0 } }

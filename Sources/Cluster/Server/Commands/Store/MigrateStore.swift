@@ -1,26 +1,27 @@
 import ArgumentParser
-import BackOffice
 import Logging
-import Server
 import Store
 
-struct MigrateStore: AsyncParsableCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "migrate", abstract: "Migrate a store to this program's schema, ahead of a roll-out.",
-    discussion: """
-      A cluster of the previous release keeps serving, and its processes can start again until the feature level rises. \
-      An interrupted migration continues where it was stopped.
+struct MigrateStore<Application: CommandApplication>: AsyncParsableCommand {
+  static var configuration: CommandConfiguration {
+    CommandConfiguration(
+      commandName: "migrate", abstract: "Migrate a store to this program's schema, ahead of a roll-out.",
+      discussion: """
+        A cluster of the previous release keeps serving, and its processes can start again until the feature level rises. \
+        An interrupted migration continues where it was stopped.
 
-      Example: stonepot store migrate --dry-run --store sqlite:data/stonepot.sqlite
-      """)
+        Example: \(Application.programName) store migrate --dry-run --store sqlite:data/stonepot.sqlite
+        """)
+  }
 
-  @OptionGroup var store: StoreOption
+  @OptionGroup var storeOptions: StoreOptions<Application>
 
   @Flag(help: "List the migrations that are due, and change nothing.")
   var dryRun = false
 
   func run() async throws {
-    let migrations = DirectorySchema.migrations
+    let store = try storeOptions.locate()
+    let migrations = Application.migrations
     var version = 0
     // Read-only, so that a mistyped address does not become a new store.
     try await store.withStore { version = try await $0.recordsVersion() }
@@ -32,7 +33,7 @@ struct MigrateStore: AsyncParsableCommand {
       }
       return print("the records would be migrated from version \(version) to \(migrations.count)")
     }
-    let logger = Logger(label: "stonepot") { StreamLogHandler.standardError(label: $0) }
+    let logger = Logger(label: Application.programName) { StreamLogHandler.standardError(label: $0) }
     try await store.withStore(mode: .shared, logger: logger) { _ in }
     print("the records were migrated from version \(version) to \(migrations.count)")
   }

@@ -1,0 +1,126 @@
+import ArgumentParser
+import Foundation
+import StoreTesting
+import TestSupport
+import Testing
+
+@testable import RestaurantAPITests
+@testable import Server
+@testable import stonepot
+
+@Suite("The settings file", .timeLimit(.minutes(10)))
+struct SettingsFileTests {
+  private func settings(_ json: String) async throws -> ServeSettings {
+    let directory = try TemporaryDirectory()
+    let file = directory.file("serve.json")
+    try json.write(toFile: file, atomically: true, encoding: .utf8)
+    return try await OrderServer(ServeCommand.parse(["--config", file]), environment: [:]).server
+  }
+
+  /// A file, a setting, its value, and a part of the only warning.
+  private static let files: [(String, String, String, String?)] = [
+    (#"{"store": "sqlite:a", "store.connections": 9}"#, "store-connections", "9", nil),
+    (#"{"backups": false}"#, "backups", "off", nil),
+    (#"{"message": {"rate": false}}"#, "message-rate", "off", nil),
+    (#"{"dev": {"rooms": true}}"#, "dev-rooms", "true", nil),
+    (#"{"http": {"idle": 1.2e2}}"#, "http-idle", "120", nil),
+    (#"{"trace": {"ratio": 0.25}}"#, "trace-ratio", "0.25", nil),
+    (#"{"cluster": 7, "loops": null}"#, "cluster", "7", nil),
+    (#"{"origins": []}"#, "origins", "", nil),
+    (#"{"backups": true}"#, "backups", "1", "backups cannot be true or false"),
+    (#"{"auth": ["token"]}"#, "auth", "open", "auth cannot be an array"),
+    (#"{"origins": [1]}"#, "origins", "", "origins must have strings"),
+    (#"{"admin": {"token": 1234567890123456}}"#, "admin-token", "unset", "admin.token is a number"),
+    (#"{"loops": 2, "loops": 3}"#, "loops", "3", "loops is replaced"),
+    (#"{"room": {"idle": 5}, "room": {"memory": 9}}"#, "room-idle", "60", "room.idle is replaced"),
+    (#"{"room": {"idle": 5}, "room.idle": 6}"#, "room-idle", "5", "room.idle is replaced"),
+    (#"{"loops": 2,}"#, "loops", "2", "not strict JSON"),
+  ]
+
+  @Test("it is read as it was meant, or a warning names the setting", arguments: files)
+  func values(json: String, name: String, value: String, warning: String?) async throws {
+    let settings = try await settings(json)
+    #expect(settings.summary.first { $0.name == name }?.value == value)
+    #expect(
+      settings.warnings.map { $0.contains(warning ?? "") } == (warning == nil ? [] : [true]), "\(settings.warnings)")
+  }
+
+  @Test(
+    "what is no object of settings is refused", arguments: ["", "[]", #"{"join": ["a:1", 2]}"#, #"{"loops": [{}]}"#])
+  func refusals(json: String) async {
+    let error = await #expect(throws: ValidationError.self) { try await settings(json) }
+    #expect(error?.message.contains("serve.json cannot be read") == true && error?.message.contains("NS") == false)
+  }
+
+  private func run(
+    _ arguments: [String], _ environment: [String: String] = [:], in directory: TemporaryDirectory
+  ) async throws -> ChildProcess.Result {
+    try await ChildProcess(ChildProcess.stonepot, arguments, environment: environment, directory: directory.file("."))
+      .result()
+  }
+
+  private func makeStore(_ path: String, _ arguments: [String] = []) async throws {
+    let server = try await ServingProcess.start(path, arguments)
+    server.child.kill(SIGTERM)
+    #expect(await server.child.exit == .code(0))
+  }
+
+  @Test("commands find the store and the cluster as a server does, and name the store")
+  func commands() async throws {
+    try await withPrograms { directory in
+      try await makeStore(directory.file("data/stonepot.sqlite"))
+      try await makeStore(directory.file("real.sqlite"), ["--cluster", "real"])
+      let json = #"{"store": "sqlite:real.sqlite", "cluster": "real"}"#
+      try json.write(toFile: directory.file("serve.json"), atomically: true, encoding: .utf8)
+      let (variables, missing) = (["STONEPOT_STORE": "sqlite:real.sqlite", "STONEPOT_CLUSTER": "real"], "missing.json")
+      let cases: [([String], [String: String], Int32, String)] = [
+        ([], [:], 0, "Using the store data/stonepot.sqlite (the default of --store)\n"),
+        ([], variables, 0, "Using the store real.sqlite (from STONEPOT_STORE)\n"),
+        (["--config", "serve.json"], [:], 0, "Using the store real.sqlite (from the settings file)\n"),
+        ([], ["STONEPOT_CONFIG": "serve.json", "STONEPOT_CLUSTER": "other"], 1, "Using the store real.sqlite"),
+        ([], ["STONEPOT_CONFIG": missing], 64, "Error: the settings file missing.json cannot be read"),
+        (["--store", "sqlite:data/stonepot.sqlite"], ["STONEPOT_CONFIG": missing], 0, "Warning: the settings file"),
+        ([], ["STONEPOT_STORE": "postgres://a:hidden@127.0.0.1:1/b"], 1, "Using the store postgres://a:********@"),
+      ]
+      for (options, environment, code, start) in cases {
+        let result = try await run(["store", "export"] + options, environment, in: directory)
+        #expect(result.exit == .code(code) && result.errors.hasPrefix(start), "\(environment): \(result.errors)")
+      }
+      for command in [["store", "check"], ["store", "migrate"], ["rooms", "audit"], ["records", "audit"]] {
+        let result = try await run(command, variables, in: directory)
+        #expect(result.exit == .code(0) && result.errors.contains("real.sqlite"), "\(command): \(result.errors)")
+      }
+    }
+  }
+
+  @Test(
+    "a store in a form that was ignored is used, unless the server has already run on the default one",
+    arguments: [
+      #"{"store": "sqlite:mine.sqlite", "store": {"connections": 9}}"#, #"{"store": ["sqlite:mine.sqlite"]}"#,
+    ])
+  func meantStore(json: String) async throws {
+    try await withPrograms { directory in
+      try json.write(toFile: directory.file("serve.json"), atomically: true, encoding: .utf8)
+      for store in ["mine.sqlite", "data/stonepot.sqlite"] {
+        try await makeStore(directory.file(store))
+        let result = try await run(["store", "check", "--config", "serve.json"], in: directory)
+        #expect(result.exit == .code(0) && result.errors.contains("Using store=sqlite:\(store)"), "\(result.errors)")
+      }
+    }
+  }
+
+  @Test("admin takes its token from the file, and names the cause if no server runs")
+  func admin() async throws {
+    try await withPrograms { directory in
+      let file = directory.file("serve.json")
+      try #"{"admin.token": "0123456789abcdef"}"#.write(toFile: file, atomically: true, encoding: .utf8)
+      let server = try await ServingProcess.start(directory.file("store"), ["--config", file])
+      let command = ["admin", "setup-link", "--url", "http://127.0.0.1:\(server.port)", "--config", file]
+      #expect(try await run(command, in: directory).exit == .code(0))
+      #expect(try await run(command, ["STONEPOT_ADMIN_TOKEN": "another-0123456789"], in: directory).exit == .code(1))
+      server.child.kill(SIGTERM)
+      #expect(await server.child.exit == .code(0))
+      #expect(try await run(command, in: directory).errors.contains("cannot be reached: Connection refused"))
+    }
+  }
+}
