@@ -16,11 +16,8 @@ struct DirectSocket {
 
   /// - Returns: nil if the channel has no open socket.
   init?(of channel: any Channel) {
-    // The pipeline's `withUnsafeTransportIfAvailable` does the same, but its cast demangles a type's name at each call.
-    func handle(of core: some NIOTransportAccessibleChannelCore) -> NIOBSDSocket.Handle? {
-      try? core.withUnsafeTransport { $0 as? NIOBSDSocket.Handle }
-    }
-    guard let core = channel._channelCore as? any NIOTransportAccessibleChannelCore, let found = handle(of: core) else {
+    let pipeline = channel.pipeline.syncOperations
+    guard let found = try? pipeline.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self, { $0 }) else {
       return nil
     }
     self.channel = channel

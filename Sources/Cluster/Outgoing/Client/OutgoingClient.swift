@@ -175,7 +175,7 @@ package final class OutgoingClient: Sendable {
       .flatMapThrowing { addresses, tls in (try Self.allowed(addresses, allowsLocal: allowsLocal), tls) }
       .flatMap { addresses, tls in
         HappyEyeballs(addresses: addresses, loop: loop).connect { channel in
-          if let tls { try channel.pipeline.syncOperations.addHandler(NamedPeer.handler(tls, host: url.host)) }
+          if let tls { try channel.pipeline.syncOperations.addHandlers(NamedPeer.handlers(tls, host: url.host)) }
           try prepare(channel)
         }
       }
