@@ -10,6 +10,9 @@ package struct CommandAdapter: ClusterAdapter {
   /// Nil if `name` is a program.
   private var supervisor: Supervisor? { Supervisor(rawValue: name) }
 
+  /// The pods whose server is not process 1, or that the options of `kubectl debug` are for.
+  private var debuggedPods: Set<String> = []
+
   var isProgram: Bool { supervisor == nil }
 
   /// - Parameter text: `systemd`, `compose`, `kubectl` or a program's path, and then options for it, separated by spaces.
@@ -46,6 +49,32 @@ package struct CommandAdapter: ClusterAdapter {
     }
   }
 
+  /// Finds out how each pod that the steps kill can be killed.
+  ///
+  /// - Throws: what a pod lacks for that.
+  package func prepared(for steps: [DrillStep]) async throws -> CommandAdapter {
+    guard supervisor == .kubectl else { return self }
+    var adapter = self
+    let kubectl = ["kubectl"] + options
+    for case .run(.kill, let pod) in steps {
+      let query = kubectl + ["get", "pod", pod.name, "--output=jsonpath=shared=({.spec.shareProcessNamespace})"]
+      let result = try await CommandResult(of: query)
+      if !result.output.contains("unknown flag") { try check(result, of: query) }
+      guard result.output.contains(/shared=\((false)?\)/) else {
+        adapter.debuggedPods.insert(pod.name)
+        continue
+      }
+      do {
+        try await output(of: kubectl + ["exec", pod.name, "--", "prlimit", "--pid=1", "--cpu"])
+      } catch let error as DrillError {
+        throw DrillError(
+          "to kill \(pod.name), the drill needs kubectl exec and prlimit in its image, which Stonepot's has from 0.6.0 on; "
+            + "or else shareProcessNamespace: true and the image busybox. \(error)")
+      }
+    }
+    return adapter
+  }
+
   package func describe(_ action: ProcessAction, _ member: ClusterStatus.Member) -> String {
     withoutOptions(commandLine(action, member))
   }
@@ -60,7 +89,11 @@ package struct CommandAdapter: ClusterAdapter {
   }
 
   package func perform(_ action: ProcessAction, _ member: ClusterStatus.Member) async throws {
-    if let command = command(action, member) { try await output(of: command) }
+    guard let command = command(action, member) else { return }
+    let result = try await CommandResult(of: command)
+    // What `kubectl exec` has started may be killed with its container.
+    if supervisor == .kubectl, action == .kill, result.exit == .code(128 + SIGKILL) { return }
+    try check(result, of: command)
   }
 
   package func query(_ query: ProcessQuery, _ member: ClusterStatus.Member) async throws -> String {
@@ -76,7 +109,12 @@ package struct CommandAdapter: ClusterAdapter {
   @discardableResult
   private func output(of command: [String]) async throws -> String {
     let result = try await CommandResult(of: command)
-    if result.exit == .code(0) { return result.output }
+    try check(result, of: command)
+    return result.output
+  }
+
+  private func check(_ result: CommandResult, of command: [String]) throws(DrillError) {
+    if result.exit == .code(0) { return }
     // It may print its arguments.
     let values = options.compactMap { $0.split(separator: "=", maxSplits: 1).last }.filter { $0.count >= 12 }
     let summary = values.reduce(result.summary) { $0.replacing($1, with: "[redacted]") }
@@ -93,7 +131,10 @@ package struct CommandAdapter: ClusterAdapter {
     case .compose: return ["docker", "compose"] + options + action.words(for: member.name)
     case .kubectl where action == .start: return nil
     case .kubectl where action == .stop: return ["kubectl"] + options + ["delete", "pod", member.name]
-    // Deleting a pod always sends SIGTERM first.
+    // Deleting a pod always sends SIGTERM first, and nothing in a container can send SIGKILL to its process 1. But the
+    // kernel does, when the process exceeds its limit of processor time.
+    case .kubectl where !debuggedPods.contains(member.name):
+      return ["kubectl"] + options + ["exec", member.name, "--", "prlimit", "--pid=1", "--cpu=0"]
     case .kubectl:
       return ["kubectl"] + options + ["debug", member.name, "--image=busybox", "--profile=restricted"]
         + ["--", "killall", "-KILL", "stonepot"]

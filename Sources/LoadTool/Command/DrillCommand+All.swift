@@ -76,6 +76,8 @@ extension DrillCommand {
       print("\n\(drill.rawValue):")
       return printPlan(steps, runner)
     }
+    var setup = setup
+    setup.adapter = try await setup.adapter?.prepared(for: steps)
     let result = try await run(drill, steps, runner, setup, log: log)
     if result.isSkipped { entry.skipReason = result.verdict.notes.joined() } else { entry.verdict = result.verdict }
   }

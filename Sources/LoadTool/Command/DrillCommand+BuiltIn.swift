@@ -21,7 +21,7 @@ extension DrillCommand {
   }
 
   func runBuiltIn(_ drill: BuiltInDrill) async throws {
-    let setup = try makeSetup()
+    var setup = try makeSetup()
     let runner = try makeRunner(for: drill)
     if let reason = drill.skipReason(with: setup) {
       throw reports.exit(because: "\(drill.rawValue): \(reason)", isSkipped: true, .drill, html: html)
@@ -30,7 +30,8 @@ extension DrillCommand {
       try await drill.steps(for: members(behind: runner), only: builtIn.member, setup: setup)
     }
     if builtIn.dryRun { return printPlan(steps, runner) }
-    if builtIn.faultsOnly, let adapter = builtIn.adapter { return try await printFaults(steps, runner, adapter) }
+    setup.adapter = try await reports.orExit(.drill, html: html) { try await builtIn.adapter?.prepared(for: steps) }
+    if builtIn.faultsOnly, let adapter = setup.adapter { return try await printFaults(steps, runner, adapter) }
     let began = Date()
     let result = try await reports.orExit(.drill, html: html) {
       try await run(drill, steps, runner, setup, log: StatusLine.drill.say)

@@ -14,7 +14,7 @@ struct BuiltInDrillTests {
   private let setup = DrillSetup(program: "stonepot")
 
   private static let killInPod =
-    "kubectl debug a --image=busybox --profile=restricted -- killall -KILL stonepot"
+    "kubectl exec a -- prlimit --pid=1 --cpu=0"
 
   private static let plans: [(BuiltInDrill, String, [String], [String])] = [
     (.kill, "compose -p x", [], ["docker compose -p x kill b", "docker compose -p x start b"]),
