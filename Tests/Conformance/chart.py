@@ -24,6 +24,8 @@ CUSTOM_RESOURCES = {
 }
 ALL_OPTIONS = {
     "imagePullSecrets": [{"name": "registry"}],
+    "imagePullPolicy": "Never",
+    "podSecurityContext": {"runAsUser": None, "fsGroup": None},
     "secretName": "other",
     "settings": {"room-retention": 2592000, "origins": ["https://a.example", "https://b.example"], "dev-rooms": True},
     "extraEnv": [{"name": "PGSSLMODE", "value": "require"}],
@@ -65,6 +67,7 @@ def run(options, _):
                 ("the chart has the program's version", lambda: version(options.server)),
                 ("the generated files are up to date", generated_files),
                 ("settings become the variables that the program reads", settings),
+                ("pods get the pull policy, the security context and loops for their request", pod_values),
                 ("the schema refuses mistakes, and accepts what the released chart did", schema),
                 ("the route has no timeout, and Prometheus gets no admin token", custom_resources),
                 ("the rules alert for their own release only", lambda: rules(folder)),
@@ -104,6 +107,24 @@ def settings():
     found = [variables.get(f"STONEPOT_{name}") for name in ("ROOM_RETENTION", "ORIGINS", "DEV_ROOMS", "PUBLIC_URL")]
     expect(found == ["2592000", "https://a.example,https://b.example", "true", "https://orders.example.com"], found)
     expect("--peer-address=[$(POD_IP)]:2991" in container["args"], container["args"])
+
+
+def pod_values():
+    def pod(values):
+        spec = rendered("StatefulSet", values)[0]["spec"]["template"]["spec"]
+        return spec, [one.get("value", "request") for one in spec["containers"][0]["env"] if "LOOPS" in one["name"]]
+
+    spec, _ = pod(ALL_OPTIONS)
+    expect(spec["securityContext"].keys() == {"runAsNonRoot", "seccompProfile"}, spec["securityContext"])
+    expect(spec["containers"][0]["imagePullPolicy"] == "Never", spec["containers"])
+    for values, loops in (
+        ({}, ["request"]),
+        ({"settings": {"loops": 4}}, ["4"]),
+        ({"extraEnv": [{"name": "STONEPOT_LOOPS", "value": "3"}]}, ["3"]),
+        ({"nodes": {"resources": {"limits": {"cpu": 2}}}}, []),
+        ({"nodes": {"resources": None}}, []),
+    ):
+        expect(pod(values)[1] == loops, f"{values} gives the loops {pod(values)[1]}")
 
 
 def schema():

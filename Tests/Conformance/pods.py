@@ -45,7 +45,7 @@ class Pods:
         for name, spec in self.specs.items():
             container = spec["containers"][0]
             ports = {port["name"]: port["containerPort"] for port in container["ports"]}
-            for probe in "livenessProbe", "readinessProbe":
+            for probe in "startupProbe", "livenessProbe", "readinessProbe":
                 request = container[probe]["httpGet"]
                 url = f"http://{HOST}:{self.machine.port(name, ports[request['port']])}{request['path']}"
                 wait_until(lambda url=url: call(["curl", "--fail", url]).returncode == 0, f"the {probe} of {name}")
@@ -85,6 +85,8 @@ class Pods:
             return variable["value"]
         if reference := variable["valueFrom"].get("secretKeyRef"):
             return self.secret.get(reference["key"]) if reference.get("optional") else self.secret[reference["key"]]
+        if "resourceFieldRef" in variable["valueFrom"]:
+            return "1"
         # The machine maps a pod's name to its ports, so that serves as its address, too.
         fields = {"metadata.name": pod, "metadata.uid": pod, "status.podIP": pod}
         return fields[variable["valueFrom"]["fieldRef"]["fieldPath"]]

@@ -2,7 +2,18 @@
 
 # The image of `make package`, in your registry.
 image: localhost/stonepot:0.6.0
+# Empty: Kubernetes' default, which is IfNotPresent unless the tag is `latest`.
+imagePullPolicy: ""
 imagePullSecrets: []
+# The name of your own program on StonepotRooms, if the image has one. It has no orders, so there is no test and no load Job.
+program: stonepot
+
+# For all pods, and for Stonepot's containers. OpenShift chooses the user itself: set runAsUser and fsGroup to null.
+podSecurityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
+securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+
+# How long a process may take to respond to /healthz for the first time.
+startupTimeoutSeconds: 600
 
 # A Secret that you create; by default it has the release's name. Its keys become files in /etc/stonepot.
 secretName: ""
@@ -46,6 +57,7 @@ ipv6: false
 nodes:
   replicas: 3
   # Rooms may take 1024 MiB by their own estimate (room-memory). The rest is for connections and queues.
+  # Without a limit for cpu, there is an event loop for each requested processor, unless settings.loops is set.
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 3Gi}
@@ -54,7 +66,7 @@ nodes:
   podLabels: {}
   podAnnotations: {}
   priorityClassName: ""
-  # For `stonepot drill kill --adapter kubectl`: another container cannot kill process 1.
+  # For `stonepot drill kill --adapter kubectl`, if the image lacks prlimit.
   shareProcessNamespace: false
   affinity: {}
   nodeSelector: {}
@@ -71,7 +83,7 @@ gateways:
   podLabels: {}
   podAnnotations: {}
   priorityClassName: ""
-  # For `stonepot drill kill --adapter kubectl`: another container cannot kill process 1.
+  # For `stonepot drill kill --adapter kubectl`, if the image lacks prlimit.
   shareProcessNamespace: false
   affinity: {}
   nodeSelector: {}

@@ -71,7 +71,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
+      securityContext: {"fsGroup":10001,"runAsNonRoot":true,"runAsUser":10001,"seccompProfile":{"type":"RuntimeDefault"}}
       volumes:
         # libpq refuses a client key that everybody may read.
         - {name: secrets, secret: {secretName: stonepot, defaultMode: 0440}}
@@ -102,6 +102,7 @@ spec:
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: STONEPOT_LOOPS, valueFrom: {resourceFieldRef: {resource: requests.cpu, divisor: "1"}}}
             - {name: STONEPOT_ADMIN_TOKEN_FILE, value: "/etc/stonepot/admin-token"}
             - {name: STONEPOT_AUTH, value: "token"}
             - {name: STONEPOT_PEER_SECRET_FILE, value: "/etc/stonepot/peer-secret"}
@@ -115,6 +116,11 @@ spec:
           ports:
             - {name: http, containerPort: 1999}
             - {name: peers, containerPort: 2991}
+          startupProbe:
+            httpGet: {path: /healthz, port: http}
+            periodSeconds: 1
+            timeoutSeconds: 3
+            failureThreshold: 600
           readinessProbe:
             httpGet: {path: /readyz, port: http}
             periodSeconds: 5
@@ -132,6 +138,6 @@ spec:
             requests:
               cpu: "1"
               memory: 2Gi
-          securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+          securityContext: {"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},"readOnlyRootFilesystem":true}
           volumeMounts:
             - {name: secrets, mountPath: /etc/stonepot, readOnly: true}

@@ -8,6 +8,11 @@
 {{ with .Values.serviceAccount }}{{ .name | default (ternary $.Release.Name "" (not (empty .create))) }}{{ end }}
 {{- end }}
 
+{{/* Empty for a program on StonepotRooms. */}}
+{{- define "stonepot.hasOrders" -}}
+{{ if eq (.Values.program | default "stonepot") "stonepot" }}true{{ end }}
+{{- end }}
+
 {{/* The `job` of this release's metrics. */}}
 {{- define "stonepot.job" -}}
 stonepot/{{ .Release.Namespace }}/{{ .Release.Name }}

@@ -8,7 +8,8 @@ serviceAccount: {{ quote . }}
 {{ end -}}
 automountServiceAccountToken: {{ ($extras.serviceAccount).automountToken | default false }}
 enableServiceLinks: false
-securityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
+{{- $security := dict "runAsNonRoot" true "runAsUser" 10001 "fsGroup" 10001 "seccompProfile" (dict "type" "RuntimeDefault") }}
+securityContext: {{ toJson (.root.Values.podSecurityContext | default $security) }}
 volumes:
   # libpq refuses a client key that everybody may read.
   - {name: secrets, secret: {secretName: {{ include "stonepot.secretName" .root }}, defaultMode: 0440}}
@@ -47,7 +48,11 @@ affinity: {{ toJson . }}
 
 {{/* Fields of each container. Takes the same. Kubernetes only updates a mounted Secret if it has no subPath. */}}
 {{- define "stonepot.container" -}}
-securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+{{- $security := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) -}}
+securityContext: {{ toJson (.root.Values.securityContext | default $security) }}
+{{- with .root.Values.imagePullPolicy }}
+imagePullPolicy: {{ . }}
+{{- end }}
 volumeMounts:
   - {name: secrets, mountPath: /etc/stonepot, readOnly: true}
   {{- range ternary list .root.Values.extraVolumeMounts (eq .part "test") }}
@@ -78,6 +83,15 @@ volumeMounts:
 {{- /* Otherwise an outage of the store empties the Service, and guests get the ingress's error page. */}}
 {{- if and (eq .part "gateway") (not (hasKey $settings "ready-in-store-outage")) }}
 {{- $settings = set $settings "ready-in-store-outage" true }}
+{{- end }}
+{{- if not (include "stonepot.hasOrders" .root) }}
+{{- $settings = unset $settings "payment-key-file" }}
+{{- end }}
+{{- /* The program counts the machine's processors, or those of a limit, and knows nothing of a request. */}}
+{{- $resources := .values.resources | default dict }}
+{{- $needsLoops := and ($resources.requests).cpu (not ($resources.limits).cpu) (not $settings.loops) }}
+{{- range .root.Values.extraEnv }}
+{{- $needsLoops = and $needsLoops (ne (toString .name) "STONEPOT_LOOPS") }}
 {{- end }}
 {{- $seeds := list }}
 {{- range until (int (min 3 .root.Values.nodes.replicas)) }}
@@ -111,6 +125,9 @@ spec:
       env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+        {{- if $needsLoops }}
+        - {name: STONEPOT_LOOPS, valueFrom: {resourceFieldRef: {resource: requests.cpu, divisor: "1"}}}
+        {{- end }}
         {{- range $key, $value := $settings }}
         {{- if not (kindIs "invalid" $value) }}
         {{- /* As text, a large number would get an exponent. */}}
@@ -126,6 +143,11 @@ spec:
       ports:
         - {name: http, containerPort: 1999}
         - {name: peers, containerPort: 2991}
+      startupProbe:
+        httpGet: {path: /healthz, port: http}
+        periodSeconds: 1
+        timeoutSeconds: 3
+        failureThreshold: {{ .root.Values.startupTimeoutSeconds | default 600 | int }}
       readinessProbe:
         httpGet: {path: /readyz, port: http}
         periodSeconds: 5

@@ -1,4 +1,4 @@
-{{- if .Values.load.drivers -}}
+{{- if and .Values.load.drivers (include "stonepot.hasOrders" .) -}}
 {{- $load := dict "root" . "values" .Values.load "part" "test" -}}
 apiVersion: batch/v1
 kind: Job

@@ -14,7 +14,7 @@ Argo CD would run a pre-upgrade hook on its first sync too, before the store exi
 */}}
 {{- $jobs := list (dict "name" "migration" "command" "migrate" "helm" "pre-upgrade,pre-rollback" "argo" "Sync") }}
 {{- /* 0.4 has neither command, and needs neither. */}}
-{{- if not (regexMatch `:0\.4\.\d` (toString .Values.image)) }}
+{{- if not (and (include "stonepot.hasOrders" .) (regexMatch `:0\.4\.\d` (toString .Values.image))) }}
 {{- if eq (toString .Values.featureLevel) "hold" }}
 {{- $jobs = append $jobs (dict "name" "hold" "command" "hold" "helm" "pre-upgrade" "argo" "Sync") }}
 {{- else if eq (toString .Values.featureLevel) "finalize" }}
@@ -35,7 +35,8 @@ metadata:
   {{- include "stonepot.labels" $pod | nindent 2 }}
   annotations: {{ toJson $annotations }}
 spec:
-  backoffLimit: {{ if $hasLookup }}2{{ else }}6{{ end }}
+  {{- /* A library program's finalize fails for a minute after the last old pod has stopped. */}}
+  backoffLimit: {{ if and $hasLookup (ne .name "finalize") }}2{{ else }}6{{ end }}
   template:
     metadata:
       {{- include "stonepot.podMetadata" (dict "root" $ "values" $values "part" "migration") | nindent 6 }}
@@ -45,6 +46,7 @@ spec:
       containers:
         - name: stonepot
           image: {{ $.Values.image }}
+          {{- /* Before 0.6.0 these commands do not read the variable. */}}
           args: [store, {{ .command }}, --store=$(STONEPOT_STORE), {{ print "--cluster=" ($.Values.settings.cluster | default "stonepot") | quote }}]
           env:
             {{- include "stonepot.storeEnv" $ | nindent 12 }}

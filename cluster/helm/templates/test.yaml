@@ -1,3 +1,4 @@
+{{- if include "stonepot.hasOrders" . -}}
 {{- $test := dict "root" . "values" .Values.gateways "part" "test" -}}
 apiVersion: v1
 kind: Pod
@@ -25,3 +26,4 @@ spec:
         requests: {cpu: 100m, memory: 128Mi}
         limits: {memory: 1Gi}
       {{- include "stonepot.container" $test | nindent 6 }}
+{{- end }}
