@@ -122,6 +122,7 @@ def pod_values():
         ({"settings": {"loops": 4}}, ["4"]),
         ({"extraEnv": [{"name": "STONEPOT_LOOPS", "value": "3"}]}, ["3"]),
         ({"nodes": {"resources": {"limits": {"cpu": 2}}}}, []),
+        ({"nodes": {"resources": {"requests": {"cpu": "0m"}}}}, []),
         ({"nodes": {"resources": None}}, []),
     ):
         expect(pod(values)[1] == loops, f"{values} gives the loops {pod(values)[1]}")

@@ -8,9 +8,11 @@ imagePullSecrets: []
 # The name of your own program on StonepotRooms, if the image has one. It has no orders, so there is no test and no load Job.
 program: stonepot
 
-# For all pods, and for Stonepot's containers. OpenShift chooses the user itself: set runAsUser and fsGroup to null.
-podSecurityContext: {runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: {type: RuntimeDefault}}
-securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
+# Fields that replace the chart's own, which meet the restricted Pod Security Standard. null removes one.
+# Pods run as user and fsGroup 10001. OpenShift chooses these itself, and needs {runAsUser: null, fsGroup: null}.
+podSecurityContext: {}
+# For Stonepot's containers, which have a read-only root and no capabilities.
+securityContext: {}
 
 # How long a process may take to respond to /healthz for the first time.
 startupTimeoutSeconds: 600
@@ -57,7 +59,7 @@ ipv6: false
 nodes:
   replicas: 3
   # Rooms may take 1024 MiB by their own estimate (room-memory). The rest is for connections and queues.
-  # Without a limit for cpu, there is an event loop for each requested processor, unless settings.loops is set.
+  # Without a limit for cpu, there is an event loop for each requested processor, unless settings has loops or config.
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 3Gi}

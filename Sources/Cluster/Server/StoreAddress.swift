@@ -51,8 +51,10 @@ package enum StoreAddress: Sendable, CustomStringConvertible {
   static func masking(_ text: String) -> String {
     guard let start = text.range(of: "://")?.upperBound else { return text }
     var text = text
-    // Up to the last `@`, because an unescaped password may contain one, or a slash.
-    let authority = text[start...].prefix { $0 != "?" }
+    // Up to the last `@`, because an unescaped password may contain one, or a slash. For libpq, a `?` before the first
+    // of these is a part of the password.
+    let first = text[start...].firstIndex { $0 == "@" || $0 == "/" } ?? start
+    let authority = text[start..<text[first...].prefix { $0 != "?" }.endIndex]
     if let at = authority.lastIndex(of: "@"), let colon = authority[..<at].firstIndex(of: ":") {
       text.replaceSubrange(text.index(after: colon)..<at, with: "********")
     }

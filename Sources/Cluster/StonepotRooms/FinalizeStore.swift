@@ -18,7 +18,7 @@ struct FinalizeStore<Application: CommandApplication>: AsyncParsableCommand {
   @OptionGroup var storeOptions: StoreOptions<Application>
 
   func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     // Read-only first, so that a mistyped address does not become a new store.
     try await store.withStore { _ in }
     try await store.withStore(mode: .exclusive) { store in

@@ -55,12 +55,12 @@ package struct CommandAdapter: ClusterAdapter {
   package func prepared(for steps: [DrillStep]) async throws -> CommandAdapter {
     guard supervisor == .kubectl else { return self }
     var adapter = self
-    let kubectl = ["kubectl"] + options
+    let (kubectl, fields) = (["kubectl"] + options, "{.spec.shareProcessNamespace}{.spec.hostPID}")
     for case .run(.kill, let pod) in steps {
-      let query = kubectl + ["get", "pod", pod.name, "--output=jsonpath=shared=({.spec.shareProcessNamespace})"]
+      let query = kubectl + ["get", "pod", pod.name, "--output=jsonpath=shared=(\(fields))"]
       let result = try await CommandResult(of: query)
       if !result.output.contains("unknown flag") { try check(result, of: query) }
-      guard result.output.contains(/shared=\((false)?\)/) else {
+      guard result.output.contains(/shared=\((false)*\)/) else {
         adapter.debuggedPods.insert(pod.name)
         continue
       }

@@ -24,13 +24,18 @@ struct SettingsFileTests {
     (#"{"message": {"rate": false}}"#, "message-rate", "off", nil),
     (#"{"dev": {"rooms": true}}"#, "dev-rooms", "true", nil),
     (#"{"http": {"idle": 1.2e2}}"#, "http-idle", "120", nil),
-    (#"{"trace": {"ratio": 0.25}}"#, "trace-ratio", "0.25", nil),
+    (#"{"trace": {"ratio": 0.250}}"#, "trace-ratio", "0.25", nil),
     (#"{"cluster": 7, "loops": null}"#, "cluster", "7", nil),
     (#"{"origins": []}"#, "origins", "", nil),
     (#"{"backups": true}"#, "backups", "1", "backups cannot be true or false"),
     (#"{"auth": ["token"]}"#, "auth", "open", "auth cannot be an array"),
     (#"{"origins": [1]}"#, "origins", "", "origins must have strings"),
     (#"{"admin": {"token": 1234567890123456}}"#, "admin-token", "unset", "admin.token is a number"),
+    (#"{"store": ["sqlite:a"]}"#, "store", "sqlite:data/stonepot.sqlite", "store cannot be an array"),
+    (
+      #"{"store": "sqlite:a", "store": {"connections": 9}}"#, "store", "sqlite:data/stonepot.sqlite",
+      "store is replaced"
+    ),
     (#"{"loops": 2, "loops": 3}"#, "loops", "3", "loops is replaced"),
     (#"{"room": {"idle": 5}, "room": {"memory": 9}}"#, "room-idle", "60", "room.idle is replaced"),
     (#"{"room": {"idle": 5}, "room.idle": 6}"#, "room-idle", "5", "room.idle is replaced"),
@@ -80,7 +85,9 @@ struct SettingsFileTests {
         ([], ["STONEPOT_CONFIG": "serve.json", "STONEPOT_CLUSTER": "other"], 1, "Using the store real.sqlite"),
         ([], ["STONEPOT_CONFIG": missing], 64, "Error: the settings file missing.json cannot be read"),
         (["--store", "sqlite:data/stonepot.sqlite"], ["STONEPOT_CONFIG": missing], 0, "Warning: the settings file"),
-        ([], ["STONEPOT_STORE": "postgres://a:hidden@127.0.0.1:1/b"], 1, "Using the store postgres://a:********@"),
+        (["--store", "sqlite:data/stonepot.sqlite"], variables, 0, ""),
+        (["--store", "sqlite:real.sqlite"], variables, 0, ""),
+        ([], ["STONEPOT_STORE": "postgres://a:hid?den@127.0.0.1:1/b"], 1, "Using the store postgres://a:********@"),
       ]
       for (options, environment, code, start) in cases {
         let result = try await run(["store", "export"] + options, environment, in: directory)
@@ -89,22 +96,6 @@ struct SettingsFileTests {
       for command in [["store", "check"], ["store", "migrate"], ["rooms", "audit"], ["records", "audit"]] {
         let result = try await run(command, variables, in: directory)
         #expect(result.exit == .code(0) && result.errors.contains("real.sqlite"), "\(command): \(result.errors)")
-      }
-    }
-  }
-
-  @Test(
-    "a store in a form that was ignored is used, unless the server has already run on the default one",
-    arguments: [
-      #"{"store": "sqlite:mine.sqlite", "store": {"connections": 9}}"#, #"{"store": ["sqlite:mine.sqlite"]}"#,
-    ])
-  func meantStore(json: String) async throws {
-    try await withPrograms { directory in
-      try json.write(toFile: directory.file("serve.json"), atomically: true, encoding: .utf8)
-      for store in ["mine.sqlite", "data/stonepot.sqlite"] {
-        try await makeStore(directory.file(store))
-        let result = try await run(["store", "check", "--config", "serve.json"], in: directory)
-        #expect(result.exit == .code(0) && result.errors.contains("Using store=sqlite:\(store)"), "\(result.errors)")
       }
     }
   }

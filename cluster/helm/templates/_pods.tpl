@@ -1,3 +1,12 @@
+{{/* Takes a list of two maps. Each field of the second replaces that of the first, or removes it if it is null. */}}
+{{- define "stonepot.override" -}}
+{{- $fields := first . }}
+{{- range $name, $value := last . }}
+{{- $fields = ternary (omit $fields $name) (set $fields $name $value) (kindIs "invalid" $value) }}
+{{- end }}
+{{- toJson $fields }}
+{{- end }}
+
 {{/* Fields of each pod. Takes `root`, its `part`, and the `values` of nodes or gateways. */}}
 {{- define "stonepot.pod" -}}
 {{- $extras := ternary dict .root.Values (eq .part "test") -}}
@@ -9,7 +18,7 @@ serviceAccount: {{ quote . }}
 automountServiceAccountToken: {{ ($extras.serviceAccount).automountToken | default false }}
 enableServiceLinks: false
 {{- $security := dict "runAsNonRoot" true "runAsUser" 10001 "fsGroup" 10001 "seccompProfile" (dict "type" "RuntimeDefault") }}
-securityContext: {{ toJson (.root.Values.podSecurityContext | default $security) }}
+securityContext: {{ include "stonepot.override" (list $security .root.Values.podSecurityContext) }}
 volumes:
   # libpq refuses a client key that everybody may read.
   - {name: secrets, secret: {secretName: {{ include "stonepot.secretName" .root }}, defaultMode: 0440}}
@@ -49,7 +58,7 @@ affinity: {{ toJson . }}
 {{/* Fields of each container. Takes the same. Kubernetes only updates a mounted Secret if it has no subPath. */}}
 {{- define "stonepot.container" -}}
 {{- $security := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) -}}
-securityContext: {{ toJson (.root.Values.securityContext | default $security) }}
+securityContext: {{ include "stonepot.override" (list $security .root.Values.securityContext) }}
 {{- with .root.Values.imagePullPolicy }}
 imagePullPolicy: {{ . }}
 {{- end }}
@@ -89,7 +98,8 @@ volumeMounts:
 {{- end }}
 {{- /* The program counts the machine's processors, or those of a limit, and knows nothing of a request. */}}
 {{- $resources := .values.resources | default dict }}
-{{- $needsLoops := and ($resources.requests).cpu (not ($resources.limits).cpu) (not $settings.loops) }}
+{{- $hasRequest := regexMatch "[1-9]" (toString ($resources.requests).cpu) }}
+{{- $needsLoops := and $hasRequest (not (or ($resources.limits).cpu $settings.loops $settings.config)) }}
 {{- range .root.Values.extraEnv }}
 {{- $needsLoops = and $needsLoops (ne (toString .name) "STONEPOT_LOOPS") }}
 {{- end }}

@@ -71,8 +71,8 @@ package struct ServeSettings {
     let listening = try SettingForms.listenAddress(
       sources.read(options.network.listen))
     (gateway.host, gateway.port) = (listening.host, listening.port)
-    let stored = try sources.readStore(options.storage.store)
-    (store, isStoreGiven) = (stored.address, stored.origin != .defaultValue)
+    store = try sources.read(options.storage.store)
+    isStoreGiven = sources.isGiven(options.storage.store)
     storeConnections = try sources.read(options.storage.storeConnections)
     isReadyInStoreOutage = try sources.read(.flag("ready-in-store-outage", isGiven: options.storage.readyInStoreOutage))
     cluster = try sources.read(options.peers.cluster)

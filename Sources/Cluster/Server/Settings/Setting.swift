@@ -25,14 +25,14 @@ package struct Setting<Value: Sendable>: Sendable {
   /// As in the option: `token-secret`.
   let name: String
   let kind: Kind
-  package var defaultText: String?
+  package let defaultText: String?
   let help: ArgumentHelp
   /// Gets nil if the setting is not set and has no default.
   let parse: @Sendable (String?) throws -> Value
   /// Returns the value for the log.
   var describe: @Sendable (String?) -> String = { $0 ?? "unset" }
   /// From the command line.
-  package var option: String?
+  var option: String?
 
   /// - Parameter help: a sentence without its period, to which the range and the default are added.
   init(

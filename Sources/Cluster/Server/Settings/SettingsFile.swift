@@ -53,12 +53,11 @@ struct SettingsFile {
 
   var names: Set<String> { Set(fields.filter { !$0.isReplaced }.map(\.name)) }
 
-  /// - Returns: the value that counts, which is the most deeply nested one, and the file's other values of this name.
-  func lookUp(_ name: String) -> (value: Value?, ignored: [Value]) {
-    var found = fields.filter { $0.name == name && $0.value != .null }
-    let index = found.indices.filter { !found[$0].isReplaced }.max { found[$0].path.count < found[$1].path.count }
-    let value = index.map { found.remove(at: $0).value }
-    return (value, found.map(\.value).filter { $0 != value })
+  /// - Returns: the value that counts, which is the most deeply nested one, and whether the file has other values of this name.
+  func lookUp(_ name: String) -> (value: Value?, hasOthers: Bool) {
+    let found = fields.filter { $0.name == name && $0.value != .null }
+    let value = found.filter { !$0.isReplaced }.max { $0.path.count < $1.path.count }?.value
+    return (value, found.contains { $0.value != value })
   }
 
   /// It may be a pipe.
@@ -105,7 +104,8 @@ struct SettingsFile {
     case .bool: return .bool(try reader.bool())
     case .number:
       let text = String(decoding: try reader.verbatim(), as: UTF8.self)
-      return .number((Int(text) ?? Double(text).flatMap { Int(exactly: $0) }).map { "\($0)" } ?? text)
+      guard Int(text) == nil, let number = Double(text) else { return .number(text) }
+      return .number(Int(exactly: number).map { "\($0)" } ?? "\(number)")
     case .array, .object:
       let elements = try JSONTree.read(from: &reader).elements ?? []
       let texts = elements.compactMap(\.text)

@@ -71,27 +71,12 @@ package struct SettingsSources {
     return try setting.parse(text)
   }
 
-  /// If the file has the store in a form that is ignored, it takes what was meant. But a server that has already run
-  /// with that file keeps the default store, which has its data.
-  mutating func readStore(_ setting: Setting<StoreAddress>) throws -> (address: StoreAddress, origin: Origin) {
-    var (setting, origin) = (setting, origin(of: setting))
-    let (value, ignored) = file.lookUp(setting.key)
-    if origin == .defaultValue, !StoreFiles.exists(StoreAddress.defaultPath),
-      let meant = ([value] + ignored).lazy.compactMap({ $0?.onlyText }).first(where: { (try? StoreAddress($0)) != nil })
-    {
-      (setting.defaultText, origin) = (meant, .file)
-    }
-    return (try read(setting), origin)
-  }
-
   package func isGiven(_ setting: Setting<some Any>) -> Bool { origin(of: setting) != .defaultValue }
 
   func origin<Value>(of setting: Setting<Value>) -> Origin { lookUp(setting).origin }
 
   /// For commands other than servers, which log them.
-  func printWarnings() {
-    for warning in warnings { FileHandle.standardError.write(Data("Warning: \(warning)\n".utf8)) }
-  }
+  func printWarnings() { warnings.forEach(printWarning) }
 
   private func lookUp(_ setting: Setting<some Any>) -> (text: String?, origin: Origin) {
     if let text = setting.option { return (text, .option) }
@@ -110,8 +95,8 @@ package struct SettingsSources {
   }
 
   private func mistakeInFile(_ setting: Setting<some Any>) -> String? {
-    let (value, ignored) = file.lookUp(setting.key)
-    guard ignored.isEmpty else {
+    let (value, hasOthers) = file.lookUp(setting.key)
+    if hasOthers {
       return
         #"is replaced by another field. Write each name once, and "a.b" for a setting whose parent "a" has a value"#
     }
@@ -167,12 +152,4 @@ extension Setting {
   fileprivate var key: String { name.replacing("-", with: ".") }
 }
 
-extension SettingsFile.Value {
-  fileprivate var onlyText: String? {
-    switch self {
-    case .text(let text): text
-    case .texts(let texts) where texts.count == 1: texts.first
-    default: nil
-    }
-  }
-}
+func printWarning(_ text: String) { FileHandle.standardError.write(Data("Warning: \(text)\n".utf8)) }

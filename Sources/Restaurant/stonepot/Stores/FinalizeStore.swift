@@ -16,7 +16,7 @@ struct FinalizeStore: AsyncParsableCommand {
   @OptionGroup var storeOptions: StoreOption
 
   func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     let level = try await store.setFeatureLevelHeld(false)
     var time: Timestamp?
     try await store.withStore { store in

@@ -21,8 +21,15 @@ package struct AdminOptions: ParsableArguments {
     var sources = try SettingsSources(config, needsFile: false)
     let (token, file) = (try sources.read(.adminToken), try sources.read(adminTokenFile, isUsed: false))
     sources.printWarnings()
-    guard let file, sources.origin(of: adminTokenFile) <= sources.origin(of: .adminToken) else { return token?.bare }
-    return try readAdminToken(file)
+    let origin = sources.origin(of: adminTokenFile)
+    guard let file, origin <= sources.origin(of: .adminToken) else { return token?.bare }
+    do {
+      return try readAdminToken(file)
+    } catch  where origin == .file {
+      // Only the server's user may read it, and some commands need no token.
+      printWarning("\(error)")
+      return nil
+    }
   }
 
   package func client() throws -> AdminClient { try AdminClient(url: url, authority: authority, token: try token()) }

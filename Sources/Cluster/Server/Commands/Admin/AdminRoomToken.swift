@@ -37,7 +37,7 @@ package struct AdminRoomToken<Application: CommandApplication>: AsyncParsableCom
     guard (1...31_536_000).contains(lifetime) else { throw ValidationError("--lifetime must be 1 to 31536000") }
     var sources = try SettingsSources(config, needsFile: false)
     let (secret, keys) = (try sources.read(.tokenSecret), try sources.read(tokenKeys, isUsed: false))
-    let audience = try sources.read(tokenAudience, isUsed: false)
+    let audience = try tokenAudience.option ?? sources.read(tokenAudience, isUsed: false)
     sources.printWarnings()
     guard secret != nil || keys != nil else { throw ValidationError("give --token-keys, or set STONEPOT_TOKEN_SECRET") }
     let tokens = try await RoomTokens(

@@ -22,7 +22,7 @@ package struct BackUpStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     guard case .sqlite(let path) = store.address else {
       throw ValidationError("only an SQLite store can be copied to a file. For PostgreSQL use pg_dump, or store export")
     }

@@ -19,7 +19,7 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     let output = LineWriter(.standardOutput)
     let count = Mutex(StoreText.Count())
     try await store.withStore(takesLong: true) { store in
@@ -83,7 +83,7 @@ package struct ImportStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     let input = try StoreFile(file, hint: Application.commandTexts.otherExport)
     if let program = input.program, program != StoreIdentity.roomProgram(of: store.clusterName) {
       throw StartFailure(message: "\(file) has \(program) rooms: use `\(program) store import`")

@@ -15,7 +15,7 @@ struct HoldStore<Application: CommandApplication>: AsyncParsableCommand {
   @OptionGroup var storeOptions: StoreOptions<Application>
 
   func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     let level = try await store.setFeatureLevelHeld(true)
     print(
       level < FeatureLevel.current.rawValue

@@ -20,7 +20,7 @@ struct MigrateStore<Application: CommandApplication>: AsyncParsableCommand {
   var dryRun = false
 
   func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     let migrations = Application.migrations
     var version = 0
     // Read-only, so that a mistyped address does not become a new store.

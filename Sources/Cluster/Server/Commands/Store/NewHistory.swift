@@ -20,7 +20,7 @@ package struct NewHistory<Application: CommandApplication>: AsyncParsableCommand
   package init() {}
 
   package func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     if case .sqlite(let path) = store.address, !FileManager.default.fileExists(atPath: path) {
       throw StartFailure(message: "there is no \(path)")
     }

@@ -28,7 +28,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
   package init() {}
 
   package func run() async throws {
-    let store = try storeOptions.locate()
+    let store = try await storeOptions.locate()
     guard case .sqlite(let given) = store.address else {
       throw ValidationError(
         "only an SQLite store can be restored from a file. For PostgreSQL use pg_restore, or store import")

@@ -13,19 +13,22 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
   /// Finds the store as a server does, and names it on standard error.
   ///
   /// With `--store` it prints no name: the log of a container, which has both outputs, may be an export.
-  package func locate() throws -> StoreLocation<Application> {
+  package func locate() async throws -> StoreLocation<Application> {
     var sources = try SettingsSources(config, needsFile: store.option == nil)
-    let ((address, origin), name) = (try sources.readStore(store), try sources.read(cluster))
+    let (address, name) = (try sources.read(store), try sources.read(cluster))
     sources.printWarnings()
     let sourceNames: [SettingsSources.Origin: String] = [
       .environment: "from STONEPOT_STORE", .file: "from the settings file", .defaultValue: "the default of --store",
     ]
-    if let source = sourceNames[origin] {
+    if let source = sourceNames[sources.origin(of: store)] {
       FileHandle.standardError.write(Data("Using the store \(address) (\(source))\n".utf8))
     }
-    // `--cluster` is the name in the store, or as it is given to the servers.
-    let suffix = name.hasSuffix(Application.clusterSuffix) ? "" : Application.clusterSuffix
-    return StoreLocation(address: address, clusterName: name + suffix)
+    // `--store` alone opens a store of the default cluster, also where the servers have another one.
+    if store.option != nil, sources.origin(of: cluster) > .option, let usual = cluster.defaultText, name != usual {
+      let location = StoreLocation<Application>(address: address, cluster: usual)
+      if (try? await location.withStore { _ in }) != nil { return location }
+    }
+    return StoreLocation(address: address, cluster: name)
   }
 }
 
@@ -33,6 +36,12 @@ package struct StoreLocation<Application: CommandApplication>: Sendable {
   let address: StoreAddress
   /// The name in the store.
   let clusterName: String
+
+  /// - Parameter cluster: the name in the store, or as it is given to the servers.
+  init(address: StoreAddress, cluster: String) {
+    self.address = address
+    clusterName = cluster.hasSuffix(Application.clusterSuffix) ? cluster : cluster + Application.clusterSuffix
+  }
 
   /// Opens the store, runs the body and closes the store. The parameters are those of `StoreAddress.open`.
   package func withStore(
