@@ -3,7 +3,7 @@ package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible
   static let debugWarning = "The server is a debug build, several times slower than the optimized one of `make server`."
 
   let urls: [String]
-  /// Of its processes; empty if no gateway tells.
+  /// Of its live processes; empty if no gateway tells.
   let versions: [String]
   /// Whether one of them was built without optimization. Reports of earlier releases lack it.
   let hasDebugBuild: Bool?
@@ -11,7 +11,7 @@ package struct Deployment: Codable, Sendable, Equatable, CustomStringConvertible
   package init(fetchingFrom targets: [LoadTarget]) async {
     urls = targets.map(\.url)
     // A proxy may hide the route, and other servers have none.
-    let members = (try? await ClusterStatusClient(targets).fetch())?.members ?? []
+    let members = (try? await ClusterStatusClient(targets).fetch())?.liveMembers ?? []
     versions = Set(members.compactMap(\.figures?.version)).sorted()
     hasDebugBuild = members.contains { $0.figures?.isDebugBuild == true }
   }
