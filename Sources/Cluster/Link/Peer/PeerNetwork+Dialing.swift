@@ -172,6 +172,10 @@ extension PeerNetwork {
     var (level, reason, isHopeless) = (Logger.Level.debug, "\(failure)", false)
     switch failure {
     case .duplicate, .stopped: return
+    // `--join` may have this process's own name, as in pods. A name may lead elsewhere later, so it is tried again.
+    case _ where failure.isOwnProcess && (try? SocketAddress(ipAddress: dial.address.host, port: 0)) == nil:
+      retry(dial, isHopeless: true)
+      return
     case .handshake(let refusal): (level, reason, isHopeless) = (.warning, "\(refusal)", true)
     case .tls(let refusal): (level, reason, isHopeless) = (.warning, refusal, true)
     // A few are normal while a peer stops or is busy.
@@ -218,6 +222,15 @@ extension PeerNetwork {
       return .refused
     }
     return .unreachable("\(error)")
+  }
+}
+
+extension PeerDialFailure {
+  var isOwnProcess: Bool {
+    switch self {
+    case .handshake(.refusedByUs(let refusal)), .handshake(.refusedByPeer(let refusal)): refusal.code == .itself
+    default: false
+    }
   }
 }
 

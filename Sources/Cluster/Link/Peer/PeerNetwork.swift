@@ -277,7 +277,8 @@ package final class PeerNetwork: Sendable {
     if let dial { return dialFailed(failure, dial) }
     state.withLock { $0.pending -= 1 }
     if case .tls(let reason) = failure { return logger.warning("a peer's connection has failed: \(reason)") }
-    logger.notice("a peer's connection has failed: \(failure)")
+    // The dialing side knows whether that is a mistake.
+    if !failure.isOwnProcess { logger.notice("a peer's connection has failed: \(failure)") }
   }
 }
 
