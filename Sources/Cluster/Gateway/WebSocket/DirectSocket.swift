@@ -16,10 +16,17 @@ struct DirectSocket {
 
   /// - Returns: nil if the channel has no open socket.
   init?(of channel: any Channel) {
-    let pipeline = channel.pipeline.syncOperations
-    guard let found = try? pipeline.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self, { $0 }) else {
-      return nil
+    // NIO's socket channels are their own cores. The pipeline's way adds 13 000 instructions to a join, about 3 %.
+    func handle(of core: some NIOTransportAccessibleChannelCore) -> NIOBSDSocket.Handle? {
+      try? core.withUnsafeTransport { $0 as? NIOBSDSocket.Handle }
     }
+    let found =
+      if let core = channel as? any NIOTransportAccessibleChannelCore {
+        handle(of: core)
+      } else {
+        try? channel.pipeline.syncOperations.withUnsafeTransportIfAvailable(of: NIOBSDSocket.Handle.self) { $0 }
+      }
+    guard let found else { return nil }
     self.channel = channel
     self.handle = found
   }
