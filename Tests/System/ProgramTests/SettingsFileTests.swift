@@ -77,6 +77,8 @@ struct SettingsFileTests {
       try await makeStore(directory.file("real.sqlite"), ["--cluster", "real"])
       let json = #"{"store": "sqlite:real.sqlite", "cluster": "real"}"#
       try json.write(toFile: directory.file("serve.json"), atomically: true, encoding: .utf8)
+      try #"{"stroe": "sqlite:real.sqlite", "loops": 1}"#.write(
+        toFile: directory.file("typo.json"), atomically: true, encoding: .utf8)
       let (variables, missing) = (["STONEPOT_STORE": "sqlite:real.sqlite", "STONEPOT_CLUSTER": "real"], "missing.json")
       let cases: [([String], [String: String], Int32, String)] = [
         ([], [:], 0, "Using the store data/stonepot.sqlite (the default of --store)\n"),
@@ -87,12 +89,20 @@ struct SettingsFileTests {
         (["--store", "sqlite:data/stonepot.sqlite"], ["STONEPOT_CONFIG": missing], 0, "Warning: the settings file"),
         (["--store", "sqlite:data/stonepot.sqlite"], variables, 0, ""),
         (["--store", "sqlite:real.sqlite"], variables, 0, ""),
+        ([], ["STONEPOT_STOER": "sqlite:real.sqlite"], 64, "Error: the environment has STONEPOT_STOER"),
+        (
+          ["--config", "typo.json"], [:], 64,
+          "Error: the settings file has unknown settings: stroe (did you mean store?)\n"
+        ),
         ([], ["STONEPOT_STORE": "postgres://a:hid?den@127.0.0.1:1/b"], 1, "Using the store postgres://a:********@"),
       ]
       for (options, environment, code, start) in cases {
         let result = try await run(["store", "export"] + options, environment, in: directory)
         #expect(result.exit == .code(code) && result.errors.hasPrefix(start), "\(environment): \(result.errors)")
       }
+      let merged = try ChildProcess(
+        "/bin/sh", ["-c", "exec \"$0\" store export 2>&1", ChildProcess.stonepot], directory: directory.file("."))
+      #expect(try await merged.result().output.hasPrefix("{"))
       for command in [["store", "check"], ["store", "migrate"], ["rooms", "audit"], ["records", "audit"]] {
         let result = try await run(command, variables, in: directory)
         #expect(result.exit == .code(0) && result.errors.contains("real.sqlite"), "\(command): \(result.errors)")

@@ -114,19 +114,18 @@ package struct SettingsSources {
 
   private static func variable(_ key: String) -> String { prefix + key.uppercased().replacing(".", with: "_") }
 
-  /// Must be called after all settings have been looked up.
+  /// Must be called after the settings have been read.
   ///
+  /// - Parameter hasReadAll: if not, only names that are close to those that were read count as unknown.
   /// - Returns: unknown variables with this program's prefix.
   /// - Throws: if the file contains unknown settings, or a variable is misspelt.
-  func checkNames() throws -> [String] {
-    let unknown = file.names.subtracting(known).sorted()
+  func checkNames(hasReadAll: Bool = true) throws -> [String] {
+    func meant(by name: String) -> String? {
+      Self.closest(to: name.lowercased().replacing(/[-_]/, with: "."), among: known)
+    }
+    let unknown = file.names.subtracting(known).filter { hasReadAll || meant(by: $0) != nil }.sorted()
     guard unknown.isEmpty else {
-      let names = unknown.map { name in
-        Self.closest(to: name.lowercased().replacing(/[-_]/, with: "."), among: known).map {
-          "\(name) (did you mean \($0)?)"
-        }
-          ?? name
-      }
+      let names = unknown.map { name in meant(by: name).map { "\(name) (did you mean \($0)?)" } ?? name }
       throw ValidationError("the settings file has unknown settings: \(names.joined(separator: ", "))")
     }
     let settings = Set(known.map(Self.variable))

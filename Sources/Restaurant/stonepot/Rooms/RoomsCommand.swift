@@ -124,7 +124,7 @@ private struct ExportRooms: AsyncParsableCommand {
   var rooms: [String] = []
 
   func run() async throws {
-    try await storeOptions.locate().withStore { store in
+    try await storeOptions.locate(isExport: true).withStore { store in
       if rooms.isEmpty {
         try await store.forEachRoom { try await export($0, from: store) }
         tellOfRecords("these are the rooms alone; stonepot store export has the records as well")

@@ -1,7 +1,7 @@
 package import ArgumentParser
-import Foundation
 import Store
 import Synchronization
+import SystemPackage
 
 package struct ExportStore<Application: CommandApplication>: AsyncParsableCommand {
   package static var configuration: CommandConfiguration {
@@ -19,7 +19,7 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
   package init() {}
 
   package func run() async throws {
-    let store = try await storeOptions.locate()
+    let store = try await storeOptions.locate(isExport: true)
     let output = LineWriter(.standardOutput)
     let count = Mutex(StoreText.Count())
     try await store.withStore(takesLong: true) { store in
@@ -38,10 +38,10 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
 
 /// Buffers lines to reduce system calls.
 private final class LineWriter: Sendable {
-  private let file: FileHandle
+  private let file: FileDescriptor
   private let buffer = Mutex<[UInt8]>([])
 
-  init(_ file: FileHandle) { self.file = file }
+  init(_ file: FileDescriptor) { self.file = file }
 
   func write(_ line: [UInt8]) throws {
     let isFull = buffer.withLock { buffer in
@@ -57,7 +57,11 @@ private final class LineWriter: Sendable {
       defer { buffer = [] }
       return buffer
     }
-    try file.write(contentsOf: waiting)
+    do {
+      try file.writeAll(waiting)
+    } catch {
+      throw StartFailure(message: "the export cannot be written: \(error)")
+    }
   }
 }
 

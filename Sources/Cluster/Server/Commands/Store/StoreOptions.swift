@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 package import Logging
 package import Store
+import SystemPackage
 
 package struct StoreOptions<Application: CommandApplication>: ParsableArguments {
   @Option(.store) var store: Setting<StoreAddress>
@@ -12,15 +13,18 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
 
   /// Finds the store as a server does, and names it on standard error.
   ///
-  /// With `--store` it prints no name: the log of a container, which has both outputs, may be an export.
-  package func locate() async throws -> StoreLocation<Application> {
+  /// With `--store` it prints no name, so the log of a container can be an export.
+  ///
+  /// - Parameter isExport: then it prints no name into the export either, as it would with `docker exec --tty`.
+  package func locate(isExport: Bool = false) async throws -> StoreLocation<Application> {
     var sources = try SettingsSources(config, needsFile: store.option == nil)
     let (address, name) = (try sources.read(store), try sources.read(cluster))
+    if !sources.isGiven(store) { _ = try sources.checkNames(hasReadAll: false) }
     sources.printWarnings()
     let sourceNames: [SettingsSources.Origin: String] = [
       .environment: "from STONEPOT_STORE", .file: "from the settings file", .defaultValue: "the default of --store",
     ]
-    if let source = sourceNames[sources.origin(of: store)] {
+    if let source = sourceNames[sources.origin(of: store)], !(isExport && outputsAreOneFile) {
       FileHandle.standardError.write(Data("Using the store \(address) (\(source))\n".utf8))
     }
     // `--store` alone opens a store of the default cluster, also where the servers have another one.
@@ -30,6 +34,12 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
     }
     return StoreLocation(address: address, cluster: name)
   }
+}
+
+private var outputsAreOneFile: Bool {
+  guard let output = try? FileDescriptor.standardOutput.stat(), let errors = try? FileDescriptor.standardError.stat()
+  else { return false }
+  return output.deviceID == errors.deviceID && output.inode == errors.inode
 }
 
 package struct StoreLocation<Application: CommandApplication>: Sendable {
