@@ -119,8 +119,12 @@ load-controls: setup-drill setup-k6 build ## the reports of loads and drills, ag
 soak: setup-drill build ## check that memory and files stop growing; MINUTES=10
 	MINUTES='$(or $(MINUTES),10)' cluster/drill soak
 try-package: setup-container ## as root: install, use, upgrade and remove the packages
+	Tests/Packages/drill
 	Tests/Packages/image
 	for suite in $(or $(SUITES),bookworm trixie); do SUITE=$$suite PYTHON=$(PYTHON) Tests/Packages/run $(PARTS) || exit; done
+try-containers: setup-engine ## as root: run the package's image with Docker Compose and in Kubernetes
+	.ci/build release vote
+	Tests/Containers/run $(PARTS)
 
 ## Measure (see benchmarks/README.md)
 bench: setup-bench build ## rooms, against the baseline; SCENARIOS=all

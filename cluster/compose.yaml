@@ -1,12 +1,5 @@
-# PostgreSQL, three nodes and two gateways. From the root of the repository:
-#   make package
-#   export POSTGRES_PASSWORD=$(openssl rand -hex 24)
-#   export STONEPOT_PEER_SECRET=$(openssl rand -hex 32) STONEPOT_TOKEN_SECRET=$(openssl rand -hex 32)
-#   export STONEPOT_ADMIN_TOKEN=$(openssl rand -hex 32) STONEPOT_PAYMENT_SECRET=$(openssl rand -hex 32)
-#   docker compose --file cluster/compose.yaml up --build
-# Keep the five values: the database keeps its password. Images stand here by their plain names; put your own
-# registry's before them. Clients come to ports 1999 and 2000 of this machine's loopback, without TLS: put a proxy before
-# them, or give the gateways a certificate.
+# PostgreSQL, three nodes and two gateways; docs/operate/compose.md has the steps. Images stand here by their plain names;
+# put your own registry's before them.
 
 x-process: &process
   image: stonepot:latest
@@ -14,7 +7,8 @@ x-process: &process
   # Above the 55 s that the program takes at the most.
   stop_grace_period: 90s
   ulimits:
-    nofile: 65536
+    # Docker cannot start a container with more than its own hard limit.
+    nofile: ${MAX_OPEN_FILES:-65536}
 
 x-settings: &settings
   STONEPOT_CLUSTER: stonepot
@@ -47,6 +41,8 @@ x-node: &node
     test: [CMD, curl, --silent, --fail, --max-time, "3", --output, /dev/null, http://127.0.0.1:1999/readyz]
     interval: 5s
     timeout: 4s
+    # A busy machine or a migration may take long.
+    start_period: 10m
 
 services:
   database:
@@ -66,6 +62,8 @@ services:
       interval: 2s
       timeout: 2s
       retries: 30
+      # For the recovery after a crash.
+      start_period: 10m
 
   node-1:
     <<: *node

@@ -110,7 +110,7 @@ def settings():
 
 
 def pod_values():
-    def pod(values):
+    def pod(values) -> tuple:
         spec = rendered("StatefulSet", values)[0]["spec"]["template"]["spec"]
         return spec, [one.get("value", "request") for one in spec["containers"][0]["env"] if "LOOPS" in one["name"]]
 

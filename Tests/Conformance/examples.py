@@ -113,9 +113,10 @@ def compose(machine, database):
     """cluster/compose.yaml without its database, as the user of cluster/Dockerfile."""
     user = re.search(r"^USER (\d+)", (ROOT / "cluster/Dockerfile").read_text(), re.MULTILINE)[1]
     text = (ROOT / "cluster/compose.yaml").read_text()
-    keys = {name: secrets.token_hex(32) for name in re.findall(r"\b(STONEPOT_\w+)=\$\(openssl", text)}
+    keys = {name: secrets.token_hex(32) for name in re.findall(r"\$\{(STONEPOT_\w+):\?\}", text)}
     keys["POSTGRES_PASSWORD"] = database.password
     machine.hosts["database"] = f"{HOST}:{database.port}"
+    text = re.sub(r"\$\{\w+:-(\w+)\}", r"\1", text)
     services = yaml.safe_load(re.sub(r"\$\{(\w+):\?\}", lambda match: keys[match[1]], text))["services"]
     processes = {}
 
