@@ -18,8 +18,8 @@ extension OrderServer: CommandApplication {
       thoroughly.
       """
     texts.otherExport = "; files of stonepot rooms export are for stonepot rooms import"
-    texts.howToStop = "; with the package: sudo systemctl stop stonepot"
-    texts.usualStore = "; the package's is sqlite:/var/lib/stonepot/stonepot.sqlite"
+    texts.howToStop = "; with the Debian package: sudo systemctl stop stonepot"
+    texts.usualStore = "; the Debian package's is sqlite:/var/lib/stonepot/stonepot.sqlite"
     texts.restoredContent = { "Restaurants: \($1["tenants", default: 0]), orders: \($1["orders", default: 0])" }
     texts.restoreAdvice = { store in
       guard !FileManager.default.fileExists(atPath: store + ".key") else { return nil }

@@ -77,7 +77,7 @@ struct SettingsFileTests {
       try await makeStore(directory.file("real.sqlite"), ["--cluster", "real"])
       let json = #"{"store": "sqlite:real.sqlite", "cluster": "real"}"#
       try json.write(toFile: directory.file("serve.json"), atomically: true, encoding: .utf8)
-      try #"{"stroe": "sqlite:real.sqlite", "loops": 1}"#.write(
+      try #"{"stroe": "sqlite:real.sqlite", "store": {"path": "a", "connections": 9}, "loops": 1}"#.write(
         toFile: directory.file("typo.json"), atomically: true, encoding: .utf8)
       let (variables, missing) = (["STONEPOT_STORE": "sqlite:real.sqlite", "STONEPOT_CLUSTER": "real"], "missing.json")
       let cases: [([String], [String: String], Int32, String)] = [
@@ -92,7 +92,7 @@ struct SettingsFileTests {
         ([], ["STONEPOT_STOER": "sqlite:real.sqlite"], 64, "Error: the environment has STONEPOT_STOER"),
         (
           ["--config", "typo.json"], [:], 64,
-          "Error: the settings file has unknown settings: stroe (did you mean store?)\n"
+          "Error: the settings file has unknown settings: store.path, stroe (did you mean store?)\n"
         ),
         ([], ["STONEPOT_STORE": "postgres://a:hid?den@127.0.0.1:1/b"], 1, "Using the store postgres://a:********@"),
       ]
@@ -110,13 +110,30 @@ struct SettingsFileTests {
     }
   }
 
-  @Test("admin takes its token from the file, and names the cause if no server runs")
+  @Test("a restore by root keeps the store's owner", .enabled(if: geteuid() == 0))
+  func restoredOwner() async throws {
+    try await withPrograms { directory in
+      let store = directory.file("data/stonepot.sqlite")
+      try await makeStore(store)
+      #expect(try await run(["store", "backup", "backup"], in: directory).exit == .code(0))
+      #expect(chown(store, 1234, 0) == 0 && chown(directory.file("data"), 10001, 0) == 0)
+      #expect(try await run(["store", "restore", "backup"], in: directory).exit == .code(0))
+      for file in [store, store + ".lock"] {
+        #expect(try FileManager.default.attributesOfItem(atPath: file)[.ownerAccountID] as? NSNumber == 1234)
+      }
+    }
+  }
+
+  @Test("admin takes its address and token from the file, and names the cause if no server runs")
   func admin() async throws {
     try await withPrograms { directory in
       let file = directory.file("serve.json")
       try #"{"admin.token": "0123456789abcdef"}"#.write(toFile: file, atomically: true, encoding: .utf8)
-      let server = try await ServingProcess.start(directory.file("store"), ["--config", file])
-      let command = ["admin", "setup-link", "--url", "http://127.0.0.1:\(server.port)", "--config", file]
+      let options = ["--config", file, "--auth", "token", "--token-secret", String(repeating: "s", count: 32)]
+      let server = try await ServingProcess.start(directory.file("store"), options)
+      let json = #"{"admin.token": "0123456789abcdef", "listen": "0.0.0.0:\#(server.port)"}"#
+      try json.write(toFile: file, atomically: true, encoding: .utf8)
+      let command = ["admin", "setup-link", "--config", file]
       #expect(try await run(command, in: directory).exit == .code(0))
       #expect(try await run(command, ["STONEPOT_ADMIN_TOKEN": "another-0123456789"], in: directory).exit == .code(1))
       server.child.kill(SIGTERM)

@@ -28,7 +28,15 @@ extension Setting where Value == String {
   ) { $0 ?? "" }
 }
 
+extension Setting where Value == Int {
+  static let storeConnections = int(
+    "store-connections", default: 5, in: 3...256, help: "Connections to the store, which tenants share fairly")
+}
+
 extension Setting where Value == String? {
+  static let tlsCertificate = optional(
+    "tls-certificate", valueName: "path",
+    help: "Use TLS: a PEM file with the certificate, then the intermediate ones (default: no TLS)")
   static let tokenSecret = secret(
     "token-secret", valueName: "secret",
     help: "The secret for HS256 room tokens, at least 32 bytes. Better set in the environment")
@@ -52,11 +60,7 @@ struct NetworkOptions: ParsableArguments {
       help: "The base URL of rooms and pages in responses and links (default: the host that the client has used)"))
   var publicURL: Setting<String?>
 
-  @Option(
-    .optional(
-      "tls-certificate", valueName: "path",
-      help: "Use TLS: a PEM file with the certificate, then the intermediate ones (default: no TLS)"))
-  var tlsCertificate: Setting<String?>
+  @Option(.tlsCertificate) var tlsCertificate: Setting<String?>
 
   @Option(.optional("tls-key", valueName: "path", help: "The PEM file with the certificate's unencrypted key"))
   var tlsKey: Setting<String?>
@@ -86,9 +90,7 @@ struct NetworkOptions: ParsableArguments {
 struct StorageOptions: ParsableArguments {
   @Option(.store) var store: Setting<StoreAddress>
 
-  @Option(
-    .int("store-connections", default: 5, in: 3...256, help: "Connections to the store, which tenants share fairly"))
-  var storeConnections: Setting<Int>
+  @Option(.storeConnections) var storeConnections: Setting<Int>
 
   @Flag(help: "A gateway that has lost the store stays ready if the nodes have lost it too.")
   var readyInStoreOutage = false

@@ -116,14 +116,16 @@ package struct SettingsSources {
 
   /// Must be called after the settings have been read.
   ///
-  /// - Parameter hasReadAll: if not, only names that are close to those that were read count as unknown.
+  /// - Parameter hasReadAll: if not, only names that are close to or below those that were read count as unknown.
   /// - Returns: unknown variables with this program's prefix.
   /// - Throws: if the file contains unknown settings, or a variable is misspelt.
   func checkNames(hasReadAll: Bool = true) throws -> [String] {
     func meant(by name: String) -> String? {
       Self.closest(to: name.lowercased().replacing(/[-_]/, with: "."), among: known)
     }
-    let unknown = file.names.subtracting(known).filter { hasReadAll || meant(by: $0) != nil }.sorted()
+    func isBelowKnown(_ name: String) -> Bool { known.contains { name.hasPrefix($0 + ".") } }
+    let unknown = file.names.subtracting(known).filter { hasReadAll || meant(by: $0) != nil || isBelowKnown($0) }
+      .sorted()
     guard unknown.isEmpty else {
       let names = unknown.map { name in meant(by: name).map { "\(name) (did you mean \($0)?)" } ?? name }
       throw ValidationError("the settings file has unknown settings: \(names.joined(separator: ", "))")

@@ -19,7 +19,8 @@ struct AdminView: AsyncParsableCommand {
   func run() async throws {
     // Checks the address.
     _ = try options.client()
-    guard var link = URLComponents(string: options.url) else { throw ValidationError("--url is not an address") }
+    let url = try options.url()
+    guard var link = URLComponents(string: url) else { throw ValidationError("--url is not an address") }
     (link.path, link.query, link.fragment) = ("/operator", nil, nil)
     if let token = try options.token() {
       do throws(AdminToken.TooShort) {
@@ -28,6 +29,6 @@ struct AdminView: AsyncParsableCommand {
         throw ValidationError("\(error)")
       }
     }
-    print(link.string ?? options.url)
+    print(link.string ?? url)
   }
 }

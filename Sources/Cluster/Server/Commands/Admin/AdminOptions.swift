@@ -1,10 +1,14 @@
 import ArgumentParser
 import Foundation
 import Link
+import Membership
 
 package struct AdminOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("The address of a process.", valueName: "url"))
-  package var url = "http://127.0.0.1:1999"
+  @Option(
+    name: .customLong("url"),
+    help: ArgumentHelp(
+      "The address of a process (default: listen in --config, or http://127.0.0.1:1999).", valueName: "url"))
+  var givenURL: String?
 
   @Option(
     help: ArgumentHelp(
@@ -15,6 +19,16 @@ package struct AdminOptions: ParsableArguments {
   @OptionGroup var config: ConfigOption
 
   package init() {}
+
+  /// Without `--config` the environment's `listen` does not count: it may be that of another process on this machine.
+  package func url() throws -> String {
+    if let givenURL { return givenURL }
+    var sources = try config.config == nil ? SettingsSources(config, environment: [:]) : SettingsSources(config)
+    let address = try SettingForms.listenAddress(sources.read(.listen))
+    let host = ["0.0.0.0": "127.0.0.1", "::": "::1"][address.host] ?? address.host
+    return
+      "\(sources.isGiven(Setting.tlsCertificate) ? "https" : "http")://\(host.contains(":") ? "[\(host)]" : host):\(address.port)"
+  }
 
   /// The admin token; nil if none is given.
   package func token() throws -> String? {
@@ -32,7 +46,7 @@ package struct AdminOptions: ParsableArguments {
     }
   }
 
-  package func client() throws -> AdminClient { try AdminClient(url: url, authority: authority, token: try token()) }
+  package func client() throws -> AdminClient { try AdminClient(url: url(), authority: authority, token: try token()) }
 }
 
 /// Reads a file that holds an admin token and nothing else.

@@ -9,7 +9,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
       commandName: "restore", abstract: "Replace an SQLite store with a backup. No server may be using it.",
       discussion: """
         The backup is copied and checked first, and stays as it is. The restored store gets a new history, and the owner of \
-        its folder. The store that was there is kept beside it.
+        the old one or of its folder. The store that was there is kept beside it.
 
         Example: \(Application.programName) store restore data/backups/stonepot-2026-12-26T162000Z.sqlite --store sqlite:data/stonepot.sqlite
         """)
@@ -49,7 +49,7 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
     let replaced: String?
     do {
       check = try await prepare(folder.unfinished, cluster: store.clusterName)
-      StoreFiles(path: folder.unfinished).giveToOwnerOfFolder()
+      StoreFiles(path: folder.unfinished).giveToOwnerOfFolder(replacing: target)
       replaced = try setAside(target, in: folder)
     } catch {
       try folder.removeUnfinished()
@@ -61,7 +61,11 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
 
     let texts = Application.commandTexts
     print("Restored \(file). \(texts.restoredContent(check.rooms, check.rows)). Start the server now.")
-    if let replaced { print("The store that was there is now \(replaced). Delete it when all is well.") }
+    if let replaced {
+      print("The store that was there is now \(replaced). Delete it when all is well.")
+    } else {
+      print("There was no store at \(target). Check that the server uses this path.")
+    }
     if let advice = texts.restoreAdvice(given) { print(advice) }
   }
 
@@ -77,7 +81,9 @@ package struct RestoreStore<Application: CommandApplication>: AsyncParsableComma
   private func requirePlaces(_ target: String, in folder: BackupFolder) throws {
     guard access(folder.path, F_OK) == 0 || errno != ENOENT else {
       throw StartFailure(
-        message: "there is no folder \(folder.path). Name the store with --store\(Application.commandTexts.usualStore)")
+        message:
+          "there is no folder \(folder.path). Create it for the server's user, or name the store with --store\(Application.commandTexts.usualStore)"
+      )
     }
     try BackupFailure.check("write in \(folder.path) (use sudo?)") { access(folder.path, W_OK) }
     try BackupFailure.check("read \(file)") { access(file, R_OK) }

@@ -16,9 +16,11 @@ extension StoreFiles {
 
   /// Gives files that root has created to the owner of the store or its folder. If that fails, the next process reports
   /// it. The only link that it follows is root's own to the store.
-  package func giveToOwnerOfFolder() {
+  ///
+  /// - Parameter replaced: the store whose place these files will take.
+  package func giveToOwnerOfFolder(replacing replaced: String? = nil) {
     guard geteuid() == 0, !isForeignLink else { return }
-    let ofStore = (try? FilePath(path).stat()).flatMap { $0.userID.rawValue == 0 ? nil : $0 }
+    let ofStore = (try? FilePath(replaced ?? path).stat()).flatMap { $0.userID.rawValue == 0 ? nil : $0 }
     guard let status = ofStore ?? (try? FilePath(folder).stat()) else { return }
     let (user, group) = (status.userID.rawValue, status.groupID.rawValue)
     _ = chown(path, user, group)

@@ -19,7 +19,11 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
   package func locate(isExport: Bool = false) async throws -> StoreLocation<Application> {
     var sources = try SettingsSources(config, needsFile: store.option == nil)
     let (address, name) = (try sources.read(store), try sources.read(cluster))
-    if !sources.isGiven(store) { _ = try sources.checkNames(hasReadAll: false) }
+    if !sources.isGiven(store) {
+      // The only setting below `store`.
+      _ = try sources.read(.storeConnections)
+      _ = try sources.checkNames(hasReadAll: false)
+    }
     sources.printWarnings()
     let sourceNames: [SettingsSources.Origin: String] = [
       .environment: "from STONEPOT_STORE", .file: "from the settings file", .defaultValue: "the default of --store",
