@@ -122,7 +122,7 @@ try-package: setup-container ## as root: install, use, upgrade and remove the pa
 	Tests/Packages/drill
 	Tests/Packages/image
 	for suite in $(or $(SUITES),bookworm trixie); do SUITE=$$suite PYTHON=$(PYTHON) Tests/Packages/run $(PARTS) || exit; done
-try-containers: setup-engine ## as root: run the package's image with Docker Compose and in Kubernetes
+try-containers: setup-engine ## as root, on a disposable machine: the package's image with Docker Compose and in Kubernetes
 	.ci/build release vote
 	Tests/Containers/run $(PARTS)
 
