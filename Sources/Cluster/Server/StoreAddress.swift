@@ -54,11 +54,12 @@ package enum StoreAddress: Sendable, CustomStringConvertible {
     // Up to the last `@`, because an unescaped password may contain one, or a slash. For libpq, a `?` before the first
     // of these is a part of the password.
     let first = text[start...].firstIndex { $0 == "@" || $0 == "/" } ?? start
-    let authority = text[start..<text[first...].prefix { $0 != "?" }.endIndex]
+    let authority = text[start..<(text[first...].firstMatch(of: /\?\w+=/)?.range.lowerBound ?? text.endIndex)]
     if let at = authority.lastIndex(of: "@"), let colon = authority[..<at].firstIndex(of: ":") {
       text.replaceSubrange(text.index(after: colon)..<at, with: "********")
     }
-    return text.replacing(/(?i)([?&](?:ssl)?password=)[^&]*/) { "\($0.output.1)********" }
+    // A misspelt parameter has a password, too.
+    return text.replacing(/(?i)([?&](?:\w*pas+w\w*|pass|pwd)=)[^&]*/) { "\($0.output.1)********" }
   }
 
   /// Opens the store, and creates it if `mode` allows writing.

@@ -19,12 +19,30 @@ struct PostgresLogin {
       ("tcp_user_timeout", "\(settings.answerTimeout.components.seconds * 1000)"),
       ("fallback_application_name", "stonepot"), ("dbname", settings.url), ("client_encoding", "UTF8"),
     ]
+    try Self.checkSyntax(of: settings.url)
     let values = try Self.effectiveValues(of: options)
     guard let seconds = Int32(values["connect_timeout"]?.trimmingCharacters(in: .whitespaces) ?? "0") else {
       throw .lost("invalid integer value for connection option \"connect_timeout\"")
     }
     timeoutMillis = seconds > 0 ? Int32(clamping: max(2, Int(seconds)) * 1000) : -1
     hosts = Self.hosts(in: values)
+    // libpq takes a password up to its first slash for the port.
+    guard hosts.contains(where: { Int($0["port"]?.trimmingCharacters(in: .whitespaces) ?? "0") != nil }) else {
+      throw Self.invalidURL("the port is not a number")
+    }
+  }
+
+  /// libpq's own message quotes the text that it cannot read, which may be the password.
+  private static func checkSyntax(of url: String) throws(PostgresFailure) {
+    var message: UnsafeMutablePointer<CChar>?
+    if let options = PQconninfoParse(url, &message) { return PQconninfoFree(options) }
+    defer { PQfreemem(message) }
+    let reason = message.map { String(cString: $0) } ?? "out of memory"
+    throw invalidURL(reason.prefix { $0 != "\"" }.trimmingCharacters(in: [" ", ":", "\n"]))
+  }
+
+  private static func invalidURL(_ reason: String) -> PostgresFailure {
+    .lost("invalid URL (\(reason)). Check its parameters, and percent-encode characters such as % / @ in a password")
   }
 
   /// libpq reads the service file only for a connection. An invalid option ends that one before it uses the network.
