@@ -308,7 +308,10 @@ package struct ServerProcess<Application: ServerApplication>: Sendable {
   private func openStore(
     commitsRooms: Bool, telling histories: StoreHistories, _ group: any EventLoopGroup, _ beginning: Beginning
   ) async throws -> (store: any RoomStore & RecordStore, records: Application.Records) {
-    try await beginning.wait.value(saying: "waiting for the store") { takesLong in
+    if case .sqlite(let path) = settings.store, !FileManager.default.fileExists(atPath: path) {
+      logger.info("creating an empty store", metadata: ["path": "\(URL(fileURLWithPath: path).path)"])
+    }
+    return try await beginning.wait.value(saying: "waiting for the store") { takesLong in
       while true {
         do {
           let store = try await settings.store.open(

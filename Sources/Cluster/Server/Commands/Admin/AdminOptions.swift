@@ -22,8 +22,12 @@ package struct AdminOptions: ParsableArguments {
 
   /// Without `--config` the environment's `listen` does not count: it may be that of another process on this machine.
   package func url() throws -> String {
-    if let givenURL { return givenURL }
-    var sources = try config.config == nil ? SettingsSources(config, environment: [:]) : SettingsSources(config)
+    try givenURL
+      ?? Self.url(in: config.config == nil ? SettingsSources(config, environment: [:]) : SettingsSources(config))
+  }
+
+  private static func url(in sources: SettingsSources) throws -> String {
+    var sources = sources
     let address = try SettingForms.listenAddress(sources.read(.listen))
     let host = ["0.0.0.0": "127.0.0.1", "::": "::1"][address.host] ?? address.host
     return
@@ -46,7 +50,18 @@ package struct AdminOptions: ParsableArguments {
     }
   }
 
-  package func client() throws -> AdminClient { try AdminClient(url: url(), authority: authority, token: try token()) }
+  /// Names the server on standard error if the settings leave a doubt about it.
+  package func client() throws -> AdminClient {
+    let url = try url()
+    if givenURL == nil, config.config != nil {
+      FileHandle.standardError.write(Data("Using the server \(url)\n".utf8))
+    } else if givenURL == nil, let other = try? Self.url(in: SettingsSources(config)),
+      URLComponents(string: other)?.port != URLComponents(string: url)?.port
+    {
+      printWarning("using the server \(url), but the environment describes \(other). Choose one with --url")
+    }
+    return try AdminClient(url: url, authority: authority, token: try token())
+  }
 }
 
 /// Reads a file that holds an admin token and nothing else.

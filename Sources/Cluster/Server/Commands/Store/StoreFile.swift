@@ -67,6 +67,9 @@ final class StoreFile: Sendable {
     state.number += 1
     do throws(JSONError) {
       return try StoreText.read(text)
+    } catch  where state.number == 1 && text.starts(with: "SQLite format 3".utf8) {
+      throw StartFailure(
+        message: "\(name) is an SQLite file, not an export: use store check --store sqlite:PATH, or store restore")
     } catch {
       throw StartFailure(message: "\(name), line \(state.number): \(error)")
     }

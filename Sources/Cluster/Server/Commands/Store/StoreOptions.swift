@@ -19,7 +19,7 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
   package func locate(isExport: Bool = false) async throws -> StoreLocation<Application> {
     var sources = try SettingsSources(config, needsFile: store.option == nil)
     let (address, name) = (try sources.read(store), try sources.read(cluster))
-    if !sources.isGiven(store) {
+    if sources.origin(of: store) > .environment {
       // The only setting below `store`.
       _ = try sources.read(.storeConnections)
       _ = try sources.checkNames(hasReadAll: false)
