@@ -90,6 +90,7 @@ struct SettingsFileTests {
         (["--store", "sqlite:data/stonepot.sqlite"], variables, 0, ""),
         (["--store", "sqlite:real.sqlite"], variables, 0, ""),
         ([], ["STONEPOT_STOER": "sqlite:real.sqlite"], 64, "Error: the environment has STONEPOT_STOER"),
+        (["--config", "serve.json"], ["STONEPOT_STOER": "sqlite:a"], 64, "Error: the environment has STONEPOT_STOER"),
         (
           ["--config", "typo.json"], [:], 64,
           "Error: the settings file has unknown settings: store.path, stroe (did you mean store?)\n"
@@ -103,10 +104,48 @@ struct SettingsFileTests {
       let merged = try ChildProcess(
         "/bin/sh", ["-c", "exec \"$0\" store export 2>&1", ChildProcess.stonepot], directory: directory.file("."))
       #expect(try await merged.result().output.hasPrefix("{"))
+      #expect(try await run(["store", "check", "real.sqlite"], in: directory).errors.contains("is an SQLite file"))
       for command in [["store", "check"], ["store", "migrate"], ["rooms", "audit"], ["records", "audit"]] {
         let result = try await run(command, variables, in: directory)
         #expect(result.exit == .code(0) && result.errors.contains("real.sqlite"), "\(command): \(result.errors)")
       }
+    }
+  }
+
+  @Test(
+    "an invalid URL of PostgreSQL is refused without its password",
+    arguments: [
+      "a:50%hidden@127.0.0.1:1/b", "localhost:hidden/x@127.0.0.1:1/b", "localhost:hidden/x?y@127.0.0.1:1/b",
+      "a@127.0.0.1:1/b?pasword=hidden", "a:hidden@[::1/b",
+    ])
+  func invalidURL(url: String) async throws {
+    try await withPrograms { directory in
+      for command in [["store", "export"], ["serve", "--listen", "127.0.0.1:0"]] {
+        let result = try await run(command, ["STONEPOT_STORE": "postgres://" + url], in: directory)
+        let text = result.output + result.errors
+        #expect(result.exit == .code(1) && text.contains("invalid URL") && !text.contains("hidden"), "\(text)")
+      }
+    }
+  }
+
+  @Test("an export or a secret that cannot be written fails its command")
+  func fullDisk() async throws {
+    try await withPrograms { directory in
+      let server = try await ServingProcess.start(directory.file("data/stonepot.sqlite"), [])
+      let guest = try await RoomClient.open(server.port, RoomClient.path + "room")
+      guest.join(as: "asha")
+      _ = try await guest.next()
+      let url = "--url http://127.0.0.1:\(server.port)"
+      for command in [
+        "store export", "rooms export", "admin setup-link \(url)", "admin token-keys new --alg EdDSA --kid a",
+      ] {
+        let result = try await ChildProcess(
+          "/bin/sh", ["-c", "exec \"$0\" \(command) > /dev/full", ChildProcess.stonepot], directory: directory.file(".")
+        ).result()
+        #expect(result.exit == .code(1) && result.errors.contains("cannot be written"), "\(command): \(result.errors)")
+      }
+      server.child.kill(SIGTERM)
+      #expect(await server.child.exit == .code(0))
     }
   }
 
@@ -134,7 +173,11 @@ struct SettingsFileTests {
       let json = #"{"admin.token": "0123456789abcdef", "listen": "0.0.0.0:\#(server.port)"}"#
       try json.write(toFile: file, atomically: true, encoding: .utf8)
       let command = ["admin", "setup-link", "--config", file]
-      #expect(try await run(command, in: directory).exit == .code(0))
+      let result = try await run(command, in: directory)
+      #expect(result.exit == .code(0) && result.errors == "Using the server http://127.0.0.1:\(server.port)\n")
+      // It sends no request.
+      let view = try await run(["admin", "view"], ["STONEPOT_CONFIG": file], in: directory)
+      #expect(view.output.contains(":1999/") && view.errors.contains("describes http://127.0.0.1:\(server.port)."))
       #expect(try await run(command, ["STONEPOT_ADMIN_TOKEN": "another-0123456789"], in: directory).exit == .code(1))
       server.child.kill(SIGTERM)
       #expect(await server.child.exit == .code(0))

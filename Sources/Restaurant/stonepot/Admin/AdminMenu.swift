@@ -181,7 +181,7 @@ private struct TargetFile: ParsableArguments {
   }
 
   func write(_ contents: [UInt8]) throws {
-    guard file != "-" else { return FileHandle.standardOutput.write(Data(contents)) }
+    guard file != "-" else { return try writeOutput(contents) }
     do {
       try Data(contents).write(to: URL(fileURLWithPath: file), options: .atomic)
     } catch {

@@ -31,6 +31,6 @@ struct AdminSetupLink: AsyncParsableCommand {
     let request = SetupLinkRequest(tenant: tenant, withdrawsEarlier: withdrawEarlier)
     guard json else { return try await request.show(from: options.client()) }
     let answer = try await options.client().send(.POST, SetupLinkRequest.path, body: request.body)
-    print(String(decoding: answer, as: UTF8.self))
+    try writeOutput(line: String(decoding: answer, as: UTF8.self))
   }
 }

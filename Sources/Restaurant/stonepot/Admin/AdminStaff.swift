@@ -92,12 +92,11 @@ private struct RemoveStaff: AsyncParsableCommand {
 }
 
 private func show(_ answer: [UInt8], _ options: TenantOptions) throws {
-  if options.json { return print(String(decoding: answer, as: UTF8.self)) }
+  if options.json { return try writeOutput(line: String(decoding: answer, as: UTF8.self)) }
   let made = try JSONDecoder().decode(CodeAnswer.self, from: Data(answer))
-  print(
-    "\(made.staff.name) (\(made.staff.role)) signs in with this link, or with the code at the desk, within 24 hours:")
-  print(made.url)
-  print(made.code)
+  let title =
+    "\(made.staff.name) (\(made.staff.role)) signs in with this link, or with the code at the desk, within 24 hours:"
+  try writeOutput(line: [title, made.url, made.code].joined(separator: "\n"))
 }
 
 private struct StaffAnswer: Decodable {

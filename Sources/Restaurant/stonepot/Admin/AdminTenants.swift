@@ -116,8 +116,8 @@ private struct NewKey: AsyncParsableCommand {
       if let days { body.field("expiresAt", Int64(Date().timeIntervalSince1970 * 1000) + Int64(days) * 86_400_000) }
     }
     let answer = try await options.admin.client().send(.POST, try path(of: options.tenant) + "/keys", body: body)
-    if options.json { return print(String(decoding: answer, as: UTF8.self)) }
-    print(try JSONDecoder().decode(NewKeyAnswer.self, from: Data(answer)).key)
+    if options.json { return try writeOutput(line: String(decoding: answer, as: UTF8.self)) }
+    try writeOutput(line: JSONDecoder().decode(NewKeyAnswer.self, from: Data(answer)).key)
   }
 }
 

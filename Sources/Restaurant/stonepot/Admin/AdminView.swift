@@ -29,6 +29,6 @@ struct AdminView: AsyncParsableCommand {
         throw ValidationError("\(error)")
       }
     }
-    print(link.string ?? url)
+    try writeOutput(line: link.string ?? url)
   }
 }

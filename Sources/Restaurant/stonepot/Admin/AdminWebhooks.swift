@@ -73,7 +73,7 @@ struct AdminWebhooks: AsyncParsableCommand {
         if let events { body.array("events", events.split(separator: ",")) { $0.string(String($1)) } }
       }
       let made = try await place.options.client().send(.POST, place.path, body: body, as: WebhookAnswer.self)
-      print("id: \(made.id)\nsecret: \(made.secret ?? "-")")
+      try writeOutput(line: "id: \(made.id)\nsecret: \(made.secret ?? "-")")
     }
   }
 
@@ -129,7 +129,7 @@ struct AdminWebhooks: AsyncParsableCommand {
 
     func run() async throws {
       let rotated = try await one.place.options.client().send(.POST, "\(one.path)/rotate", as: WebhookAnswer.self)
-      print("secret: \(rotated.secret ?? "-")")
+      try writeOutput(line: "secret: \(rotated.secret ?? "-")")
     }
   }
 

@@ -136,7 +136,7 @@ private struct ExportRooms: AsyncParsableCommand {
 
   private func export(_ room: RoomID, from store: any RoomStore) async throws {
     guard let stored = try await store.load(room) else { throw noRoom(room.name) }
-    print(String(decoding: RoomExport.text(of: room, stored), as: UTF8.self))
+    try writeOutput(line: String(decoding: RoomExport.text(of: room, stored), as: UTF8.self))
   }
 }
 

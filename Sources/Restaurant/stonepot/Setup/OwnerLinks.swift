@@ -59,7 +59,7 @@ struct OwnerLinks {
     case .manager: try await showSignIn(at: try await restaurant(tenant))
     case .operator:
       let code = try AdminToken(server.adminToken).code(until: WallClock().now().advanced(by: AdminToken.codeLifetime))
-      TerminalCode.show(
+      try TerminalCode.show(
         "\(url)/operator#\(code)",
         caption: "This link opens the operators' page. For 12 hours it allows everything, so keep it to yourself:")
     }
@@ -88,7 +88,7 @@ struct OwnerLinks {
     struct Answer: Decodable { let url: String }
     guard let manager = try await manager(of: restaurant.id) else { return try await showSetupLink(for: restaurant) }
     let codes = "\(try path(of: restaurant.id))/staff/\(try segment(manager.id, "the member"))/codes"
-    TerminalCode.show(
+    try TerminalCode.show(
       try await server.client.send(.POST, codes, as: Answer.self).url,
       caption: "This link signs in \(manager.name), manager of \(restaurant.name). It works once, within 24 hours:")
   }

@@ -158,7 +158,8 @@ struct Setup {
       let links = OwnerLinks(server, command: options.command)
       try await links.admitVisitors()
       try await links.showNextStep(at: plan.url)
-      TerminalCode.show(plan.url, caption: "Friends in this network order together here. Stop the server with Ctrl-C.")
+      try TerminalCode.show(
+        plan.url, caption: "Friends in this network order together here. Stop the server with Ctrl-C.")
     } catch let error where !Task.isCancelled {
       say("Error: \(error)")
     }

@@ -25,7 +25,7 @@ struct SetupLinkRequest {
     struct Answer: Decodable { let url: String }
     let link = try await client.send(.POST, Self.path, body: body, as: Answer.self)
     let restaurant: String = name ?? tenant ?? "the new restaurant"
-    TerminalCode.show(
+    try TerminalCode.show(
       link.url,
       caption: """
         Scan this code with a phone, or open the link, to set up \(restaurant).

@@ -11,9 +11,9 @@ func say(_ text: String, terminator: String = "\n") {
 /// A QR code of characters, each of which is two modules high.
 enum TerminalCode {
   /// The code, then a caption and the link on a line of its own.
-  static func show(_ link: String, caption: String) {
+  static func show(_ link: String, caption: String) throws {
     let code = lines(of: link, isColoured: OutputQueue.isTerminal(STDOUT_FILENO))
-    say(([""] + code + [caption, "", "  \(link)", ""]).joined(separator: "\n"))
+    try writeOutput(line: ([""] + code + [caption, "", "  \(link)", ""]).joined(separator: "\n"))
   }
 
   /// - Parameter isColoured: sets black on white, from the colours that themes leave alone. Otherwise a dark terminal

@@ -44,8 +44,8 @@ package struct AdminRoomToken<Application: CommandApplication>: AsyncParsableCom
       secret: secret, keys: try keys.map { try TokenKeyFile(keySet: $0) },
       audience: audience)
     let end = WallClock().now().advanced(by: .seconds(lifetime))
-    print(
-      try await tokens.sign(
+    try writeOutput(
+      line: await tokens.sign(
         participant: ParticipantID(participant), room: room, tenant: tenant.map { TenantID($0) }, expiresAt: end))
   }
 }

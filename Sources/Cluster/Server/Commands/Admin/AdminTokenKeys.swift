@@ -49,7 +49,7 @@ private struct NewTokenKey<Application: CommandApplication>: ParsableCommand {
     guard let file else {
       var set = TokenKeySet()
       try set.add(key)
-      return print(String(decoding: set.text, as: UTF8.self))
+      return try writeOutput(line: String(decoding: set.text, as: UTF8.self))
     }
     try changeKeySet(in: file, mayBeNew: true) { set in try set.add(key, isFirst: first) }
   }

@@ -1,7 +1,6 @@
 package import ArgumentParser
 import Store
 import Synchronization
-import SystemPackage
 
 package struct ExportStore<Application: CommandApplication>: AsyncParsableCommand {
   package static var configuration: CommandConfiguration {
@@ -20,7 +19,7 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
 
   package func run() async throws {
     let store = try await storeOptions.locate(isExport: true)
-    let output = LineWriter(.standardOutput)
+    let output = LineWriter()
     let count = Mutex(StoreText.Count())
     try await store.withStore(takesLong: true) { store in
       let program = store.identity.roomProgram
@@ -38,10 +37,7 @@ package struct ExportStore<Application: CommandApplication>: AsyncParsableComman
 
 /// Buffers lines to reduce system calls.
 private final class LineWriter: Sendable {
-  private let file: FileDescriptor
   private let buffer = Mutex<[UInt8]>([])
-
-  init(_ file: FileDescriptor) { self.file = file }
 
   func write(_ line: [UInt8]) throws {
     let isFull = buffer.withLock { buffer in
@@ -57,11 +53,7 @@ private final class LineWriter: Sendable {
       defer { buffer = [] }
       return buffer
     }
-    do {
-      try file.writeAll(waiting)
-    } catch {
-      throw StartFailure(message: "the export cannot be written: \(error)")
-    }
+    try writeOutput(waiting)
   }
 }
 

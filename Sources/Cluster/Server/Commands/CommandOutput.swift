@@ -1,0 +1,12 @@
+import SystemPackage
+
+/// Writes an export or a secret to standard output. `print` would lose it on a full disk, with exit code 0.
+package func writeOutput(_ bytes: some Sequence<UInt8>) throws(StartFailure) {
+  do {
+    try FileDescriptor.standardOutput.writeAll(bytes)
+  } catch {
+    throw StartFailure(message: "the output cannot be written: \(error)")
+  }
+}
+
+package func writeOutput(line: String) throws(StartFailure) { try writeOutput((line + "\n").utf8) }
