@@ -20,6 +20,8 @@ package enum StoreAddress: Sendable, CustomStringConvertible {
       self = .sqlite(path: String(written.dropFirst(sqlite.count)))
     } else if text.hasPrefix(sqlite + "~/"), !FileManager.default.fileExists(atPath: "~") {
       throw ValidationError("\(text) would be in a folder named ~: write the full path, or $HOME")
+    } else if text.starts(with: /sqlite:postgres(ql)?:\/\//), !Self.isFile(text, sqlite) {
+      throw ValidationError("the store would be an SQLite file: remove sqlite: before a postgres:// URL")
     } else if text.hasPrefix(sqlite), text.count > sqlite.count {
       self = .sqlite(path: String(text.dropFirst(sqlite.count)))
     } else if text.hasPrefix("postgres://") || text.hasPrefix("postgresql://") {

@@ -101,9 +101,13 @@ struct SettingsFileTests {
         let result = try await run(["store", "export"] + options, environment, in: directory)
         #expect(result.exit == .code(code) && result.errors.hasPrefix(start), "\(environment): \(result.errors)")
       }
-      let merged = try ChildProcess(
-        "/bin/sh", ["-c", "exec \"$0\" store export 2>&1", ChildProcess.stonepot], directory: directory.file("."))
-      #expect(try await merged.result().output.hasPrefix("{"))
+      for redirection in ["2>&1", "2>/dev/full"] {
+        let result = try await ChildProcess(
+          "/bin/sh", ["-c", "exec \"$0\" store export \(redirection)", ChildProcess.stonepot],
+          directory: directory.file(".")
+        ).result()
+        #expect(result.exit == .code(0) && result.output.hasPrefix("{"), "\(redirection)")
+      }
       #expect(try await run(["store", "check", "real.sqlite"], in: directory).errors.contains("is an SQLite file"))
       for command in [["store", "check"], ["store", "migrate"], ["rooms", "audit"], ["records", "audit"]] {
         let result = try await run(command, variables, in: directory)
@@ -124,6 +128,23 @@ struct SettingsFileTests {
         let result = try await run(command, ["STONEPOT_STORE": "postgres://" + url], in: directory)
         let text = result.output + result.errors
         #expect(result.exit == .code(1) && text.contains("invalid URL") && !text.contains("hidden"), "\(text)")
+      }
+    }
+  }
+
+  @Test("other mistakes with a URL of PostgreSQL do not show its password")
+  func misplacedURL() async throws {
+    try await withPrograms { directory in
+      let url = "postgres://a:hidden@127.0.0.1:1/b"
+      let cases = [
+        (["export", "--store", "postgres://a:b@hidden@127.0.0.1:1/b?hostaddr=127.0.0.1"], "write @ as %40"),
+        (["export", "--store", url + "?sslmod=require"], "sslmod\""),
+        (["export", "--store", "sqlite:" + url], "remove sqlite:"),
+        (["check", url], "cannot be read"),
+      ]
+      for (arguments, cause) in cases {
+        let errors = try await run(["store"] + arguments, in: directory).errors
+        #expect(errors.contains(cause) && !errors.contains("hidden"), "\(errors)")
       }
     }
   }

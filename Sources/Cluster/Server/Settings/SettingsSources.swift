@@ -152,5 +152,3 @@ extension Setting {
   /// The name in the file.
   fileprivate var key: String { name.replacing("-", with: ".") }
 }
-
-func printWarning(_ text: String) { FileHandle.standardError.write(Data("Warning: \(text)\n".utf8)) }

@@ -38,7 +38,8 @@ struct PostgresLogin {
     if let options = PQconninfoParse(url, &message) { return PQconninfoFree(options) }
     defer { PQfreemem(message) }
     let reason = message.map { String(cString: $0) } ?? "out of memory"
-    throw invalidURL(reason.prefix { $0 != "\"" }.trimmingCharacters(in: [" ", ":", "\n"]))
+    let safePart = reason.prefixMatch(of: /invalid URI query parameter: "\w+"|[^":\n]*/)?.output ?? ""
+    throw invalidURL(safePart.trimmingCharacters(in: .whitespaces))
   }
 
   private static func invalidURL(_ reason: String) -> PostgresFailure {

@@ -105,8 +105,7 @@ private struct ShowRoom: AsyncParsableCommand {
 
 /// Prints a hint on standard error.
 private func tellOfRecords(_ text: String) {
-  FileHandle.standardError.write(
-    Data("Customers, menus, orders and all other records are not among them: \(text)\n".utf8))
+  printNotice("Customers, menus, orders and all other records are not among them: \(text)")
 }
 
 private struct ExportRooms: AsyncParsableCommand {

@@ -54,7 +54,7 @@ package struct AdminOptions: ParsableArguments {
   package func client() throws -> AdminClient {
     let url = try url()
     if givenURL == nil, config.config != nil {
-      FileHandle.standardError.write(Data("Using the server \(url)\n".utf8))
+      printNotice("Using the server \(url)")
     } else if givenURL == nil, let other = try? Self.url(in: SettingsSources(config)),
       URLComponents(string: other)?.port != URLComponents(string: url)?.port
     {

@@ -87,7 +87,8 @@ package struct LineReader {
   /// - Parameter path: `-` for standard input.
   package init(_ path: String) throws(StartFailure) {
     guard let file = path == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: path) else {
-      throw StartFailure(message: "\(path) cannot be read: \(String(cString: strerror(errno)))")
+      let reason = String(cString: strerror(errno))
+      throw StartFailure(message: "\(StoreAddress.masking(path)) cannot be read: \(reason)")
     }
     self.file = file
   }

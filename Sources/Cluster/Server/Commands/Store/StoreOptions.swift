@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 package import Logging
 package import Store
 import SystemPackage
@@ -29,7 +28,7 @@ package struct StoreOptions<Application: CommandApplication>: ParsableArguments 
       .environment: "from STONEPOT_STORE", .file: "from the settings file", .defaultValue: "the default of --store",
     ]
     if let source = sourceNames[sources.origin(of: store)], !(isExport && outputsAreOneFile) {
-      FileHandle.standardError.write(Data("Using the store \(address) (\(source))\n".utf8))
+      printNotice("Using the store \(address) (\(source))")
     }
     // `--store` alone opens a store of the default cluster, also where the servers have another one.
     if store.option != nil, sources.origin(of: cluster) > .option, let usual = cluster.defaultText, name != usual {
@@ -87,7 +86,7 @@ package func endWithFindings(of check: () async throws -> Int) async throws {
   do {
     findings = try await check()
   } catch {
-    FileHandle.standardError.write(Data("Error: \(error)\n".utf8))
+    printNotice("Error: \(error)")
     throw ExitCode(2)
   }
   if findings > 0 { throw ExitCode.failure }
