@@ -39,7 +39,7 @@ package enum StoreAddress: Sendable, CustomStringConvertible {
   package var description: String {
     switch self {
     case .sqlite(let path): path
-    case .postgres(let url): Self.masking(url)
+    case .postgres(let url): PostgresURL.masking(url)
     }
   }
 
@@ -47,21 +47,6 @@ package enum StoreAddress: Sendable, CustomStringConvertible {
   var remedy: String? {
     guard case .sqlite(let path) = self else { return nil }
     return StoreFiles(path: path).remedy
-  }
-
-  /// Removes passwords from any text.
-  static func masking(_ text: String) -> String {
-    guard let start = text.range(of: "://")?.upperBound else { return text }
-    var text = text
-    // Up to the last `@`, because an unescaped password may contain one, or a slash. For libpq, a `?` before the first
-    // of these is a part of the password.
-    let first = text[start...].firstIndex { $0 == "@" || $0 == "/" } ?? start
-    let authority = text[start..<(text[first...].firstMatch(of: /\?\w+=/)?.range.lowerBound ?? text.endIndex)]
-    if let at = authority.lastIndex(of: "@"), let colon = authority[..<at].firstIndex(of: ":") {
-      text.replaceSubrange(text.index(after: colon)..<at, with: "********")
-    }
-    // A misspelt parameter has a password, too.
-    return text.replacing(/(?i)([?&](?:\w*pas+w\w*|pass|pwd)=)[^&]*/) { "\($0.output.1)********" }
   }
 
   /// Opens the store, and creates it if `mode` allows writing.

@@ -64,6 +64,13 @@ struct SettingsFileTests {
       .result()
   }
 
+  private func run(inShell command: String, in directory: TemporaryDirectory) async throws -> ChildProcess.Result {
+    try await ChildProcess(
+      "/bin/sh", ["-c", "exec \"$0\" \(command)", ChildProcess.stonepot], directory: directory.file(".")
+    )
+    .result()
+  }
+
   private func makeStore(_ path: String, _ arguments: [String] = []) async throws {
     let server = try await ServingProcess.start(path, arguments)
     server.child.kill(SIGTERM)
@@ -102,10 +109,7 @@ struct SettingsFileTests {
         #expect(result.exit == .code(code) && result.errors.hasPrefix(start), "\(environment): \(result.errors)")
       }
       for redirection in ["2>&1", "2>/dev/full"] {
-        let result = try await ChildProcess(
-          "/bin/sh", ["-c", "exec \"$0\" store export \(redirection)", ChildProcess.stonepot],
-          directory: directory.file(".")
-        ).result()
+        let result = try await run(inShell: "store export \(redirection)", in: directory)
         #expect(result.exit == .code(0) && result.output.hasPrefix("{"), "\(redirection)")
       }
       #expect(try await run(["store", "check", "real.sqlite"], in: directory).errors.contains("is an SQLite file"))
@@ -138,6 +142,7 @@ struct SettingsFileTests {
       let url = "postgres://a:hidden@127.0.0.1:1/b"
       let cases = [
         (["export", "--store", "postgres://a:b@hidden@127.0.0.1:1/b?hostaddr=127.0.0.1"], "write @ as %40"),
+        (["export", "--store", "postgres://a:b?c=d@hidden@127.0.0.1:1/b?hostaddr=127.0.0.1"], "write @ as %40"),
         (["export", "--store", url + "?sslmod=require"], "sslmod\""),
         (["export", "--store", "sqlite:" + url], "remove sqlite:"),
         (["check", url], "cannot be read"),
@@ -160,9 +165,7 @@ struct SettingsFileTests {
       for command in [
         "store export", "rooms export", "admin setup-link \(url)", "admin token-keys new --alg EdDSA --kid a",
       ] {
-        let result = try await ChildProcess(
-          "/bin/sh", ["-c", "exec \"$0\" \(command) > /dev/full", ChildProcess.stonepot], directory: directory.file(".")
-        ).result()
+        let result = try await run(inShell: "\(command) > /dev/full", in: directory)
         #expect(result.exit == .code(1) && result.errors.contains("cannot be written"), "\(command): \(result.errors)")
       }
       server.child.kill(SIGTERM)

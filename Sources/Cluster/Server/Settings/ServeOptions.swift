@@ -1,6 +1,7 @@
 import ArgumentParser
 import Gateway
 import Rooms
+import Store
 
 // The option groups of `serve`, `node` and `gateway`, for every kind of room.
 
@@ -15,7 +16,7 @@ extension Setting where Value == StoreAddress {
       "store", .exact, default: "sqlite:\(StoreAddress.defaultPath)", valueName: "address",
       help: "The store: sqlite:path on a local disk, or a postgres:// URL for libpq"
     ) { try StoreAddress($0 ?? "") }
-    setting.describe = { StoreAddress.masking($0 ?? "") }
+    setting.describe = { PostgresURL.masking($0 ?? "") }
     return setting
   }
 }

@@ -40,8 +40,8 @@ final class PostgresConnector: Sendable {
 
   /// libpq ends a password at its first `@`, and takes the rest for the host and the database, which its errors quote.
   private static func hidingPassword(of url: String, in failure: PostgresFailure) -> PostgresFailure {
-    let beforeParameters = url[..<(url.firstMatch(of: /\?\w+=/)?.range.lowerBound ?? url.endIndex)]
-    guard beforeParameters.count(where: { $0 == "@" }) > 1 else { return failure }
+    guard PostgresURL.hasSecondAtSign(url) else { return failure }
+    // `isRefusedForGood` must still hold for the new message.
     let kind = failure.isRefusedForGood ? "invalid login" : "the login has failed"
     return PostgresFailure(
       state: failure.state, message: "\(kind), and the URL has a second @. In a password or a name, write @ as %40",

@@ -50,7 +50,8 @@ package struct AdminOptions: ParsableArguments {
     }
   }
 
-  /// Names the server on standard error if the settings leave a doubt about it.
+  /// Names the server on standard error if the settings leave a doubt about it. Without `--config`, invalid settings
+  /// describe no other server, and must not stop the command; `token` warns of a file that cannot be read.
   package func client() throws -> AdminClient {
     let url = try url()
     if givenURL == nil, config.config != nil {

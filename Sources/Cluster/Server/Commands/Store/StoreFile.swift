@@ -88,7 +88,7 @@ package struct LineReader {
   package init(_ path: String) throws(StartFailure) {
     guard let file = path == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: path) else {
       let reason = String(cString: strerror(errno))
-      throw StartFailure(message: "\(StoreAddress.masking(path)) cannot be read: \(reason)")
+      throw StartFailure(message: "\(PostgresURL.masking(path)) cannot be read: \(reason)")
     }
     self.file = file
   }
