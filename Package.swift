@@ -141,10 +141,12 @@ let cluster: [Target] = [
       .product(name: "SystemPackage", package: "swift-system"),
     ] + nio,
     swiftSettings: settings),
+  .target(name: "StonepotRules", dependencies: ["JSONText", "RoomCore", logging], swiftSettings: settings),
   .target(
     name: "StonepotRooms",
     dependencies: [
-      "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", "Store", "Outgoing", collections, logging,
+      "StonepotRules", "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", "Store", "Outgoing", collections,
+      logging,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
       .product(name: "Hummingbird", package: "hummingbird"),
       .product(name: "NIOCore", package: "swift-nio"),
@@ -310,7 +312,8 @@ let clusterTests: [Target] = [
     ],
     swiftSettings: settings),
   .testTarget(
-    name: "StonepotRoomsTests", dependencies: ["StonepotRooms", "Server", "RoomCore", "JSONText", logging],
+    name: "StonepotRoomsTests",
+    dependencies: ["StonepotRooms", "StonepotRules", "Server", "RoomCore", "JSONText", logging],
     swiftSettings: settings),
   .testTarget(
     name: "GatewayTests",
@@ -455,6 +458,7 @@ let package = Package(
   products: [
     .executable(name: "stonepot", targets: ["stonepot"]),
     .executable(name: "stonepot-load", targets: ["stonepot-load"]),
+    .library(name: "StonepotRules", targets: ["StonepotRules"]),
     .library(name: "StonepotRooms", targets: ["StonepotRooms"]),
   ],
   dependencies: [

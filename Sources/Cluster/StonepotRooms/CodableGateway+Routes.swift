@@ -1,6 +1,7 @@
 import Gateway
 import Hummingbird
 import RoomCore
+import StonepotRules
 
 extension CodableGateway {
   func addRoutes(to router: Router<GatewayContext>, beside routes: Routes) {

@@ -1,6 +1,7 @@
 import Gateway
 import JSONText
 import RoomCore
+import StonepotRules
 
 /// Reads clients' messages to a `Room`.
 struct CodableGateway: GatewayApplication, SessionDelegate {

@@ -6,10 +6,11 @@ import NIOCore
 import RoomCore
 import Rooms
 import Server
+import StonepotRules
 import Store
 import Synchronization
 
-struct CodableServer<Rules: Room>: ServerApplication {
+struct CodableServer<Rules: StonepotRules.Room>: ServerApplication {
   static var programName: String { Rules.name }
   static var migrations: [RecordMigration] { [] }
 
@@ -59,7 +60,7 @@ struct CodableServer<Rules: Room>: ServerApplication {
   ) -> any GatewayApplication { CodableGateway(party: Rules.name, signalTypes: Rules.signalTypes) }
 }
 
-struct CodableRooms<Rules: Room>: HostedRooms {
+struct CodableRooms<Rules: StonepotRules.Room>: HostedRooms {
   let registry: RoomRegistry<CodableEncoder<Rules>>
 
   /// A `POST` only needs the position.

@@ -1,5 +1,6 @@
 import JSONText
 import RoomCore
+import StonepotRules
 
 /// A client's message: `{type, data, participantId, opId, after, traceparent}`, or `{signal, data, participantId}`.
 struct CommandMessage {

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Server
+@_exported public import StonepotRules
 import Store
 
 extension Room {

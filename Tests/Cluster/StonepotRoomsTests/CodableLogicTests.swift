@@ -3,7 +3,7 @@ import JSONText
 import RoomCore
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 /// A room whose commands are its events, without any check.
 private struct Careless: Room {

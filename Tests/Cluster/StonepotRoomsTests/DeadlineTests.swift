@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 private enum Once {}
 private enum Repeated {}

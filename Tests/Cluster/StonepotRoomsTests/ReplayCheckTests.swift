@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 /// Each event but `enter` and `record` makes one mistake.
 private struct Raffle: EchoingRoom {

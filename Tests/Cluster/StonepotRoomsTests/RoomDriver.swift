@@ -5,7 +5,7 @@ import RoomCore
 import Synchronization
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 /// Runs a room whose commands are its events as a node does between two loads, and keeps its warnings.
 struct RoomDriver<Rules: Room> where Rules.Command == Rules.Event {

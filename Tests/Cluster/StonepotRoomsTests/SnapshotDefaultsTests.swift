@@ -2,7 +2,7 @@ import JSONText
 import RoomCore
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 private struct Game: EchoingRoom {
   typealias Command = Int

@@ -3,7 +3,7 @@ import RoomCore
 import Synchronization
 import Testing
 
-@testable import StonepotRooms
+@testable import StonepotRules
 
 private enum Change: Codable {
   case add(count: Int)

@@ -1,6 +1,7 @@
 import JSONText
 import Outgoing
 import RoomCore
+import StonepotRules
 import Store
 
 /// A report is the event's journal entry. It is read as JSON only: outside of a room, a trap in the rules' decoder could

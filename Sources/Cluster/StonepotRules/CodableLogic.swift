@@ -1,10 +1,10 @@
 import Foundation
-import JSONText
-import RoomCore
+package import JSONText
+package import RoomCore
 
 /// Runs the rules of a `Room`.
-enum CodableLogic<Rules: Room>: RoomLogic {
-  struct State {
+package enum CodableLogic<Rules: Room>: RoomLogic {
+  package struct State: Sendable {
     var room = Rules()
     var sizeBytes = 0
     /// The last deadline that has fired. One that its events leave in place must not fire each second.
@@ -36,7 +36,7 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     }
   }
 
-  struct Event {
+  package struct Event: Sendable {
     /// Nil if nothing has changed. That is stored, too, so that a retry has no effect later.
     var change: (value: Rules.Event, json: [UInt8])?
     /// The size of the state after the command.
@@ -49,9 +49,9 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     var repeats: (deadline: Timestamp, count: Int)?
   }
 
-  static func initialState(of room: RoomID) -> State { State() }
+  package static func initialState(of room: RoomID) -> State { State() }
 
-  static func decide(
+  package static func decide(
     _ command: JSONCommand, by participant: ParticipantID, state: State, context: Void, at moment: Moment
   ) throws(RefusalNotice) -> [Event] {
     let decoded: Rules.Command
@@ -104,31 +104,31 @@ enum CodableLogic<Rules: Room>: RoomLogic {
     return changes.map { Event(change: $0, stateBytes: stateBytes, checkedSize: size) }
   }
 
-  static func evolve(_ state: inout State, applying record: Recorded<Event>) { state.apply(record.event) }
+  package static func evolve(_ state: inout State, applying record: Recorded<Event>) { state.apply(record.event) }
 
-  static var reportsEachEvent: Bool { true }
+  package static var reportsEachEvent: Bool { true }
 
-  static func isReported(_ event: Event, in state: State) -> Bool {
+  package static func isReported(_ event: Event, in state: State) -> Bool {
     event.change.map { Rules.isSentToWebhook($0.value) } ?? false
   }
 
-  static func hasEnded(_ state: State) -> Bool { state.room.hasEnded }
-  static func changesNothing(_ event: Event) -> Bool { event.change == nil }
+  package static func hasEnded(_ state: State) -> Bool { state.room.hasEnded }
+  package static func changesNothing(_ event: Event) -> Bool { event.change == nil }
   /// Whoever is connected takes part.
-  static func includes(_ participant: ParticipantID, in state: State) -> Bool { true }
-  static func participants(in state: State) -> [ParticipantID] { [] }
-  static func tenant(of state: State) -> TenantID? { nil }
+  package static func includes(_ participant: ParticipantID, in state: State) -> Bool { true }
+  package static func participants(in state: State) -> [ParticipantID] { [] }
+  package static func tenant(of state: State) -> TenantID? { nil }
   /// Values take more memory than their JSON.
-  static func weightBytes(of state: State) -> Int { 3 * state.sizeBytes }
+  package static func weightBytes(of state: State) -> Int { 3 * state.sizeBytes }
 }
 
 extension CodableLogic.State: StorableObject {
-  func writeFields(to writer: inout JSONWriter) {
+  package func writeFields(to writer: inout JSONWriter) {
     writer.field("room", json: json)
     writer.field("firedDeadline", firedDeadline)
   }
 
-  static func read(from object: inout StoredObject) throws(JSONError) -> Self {
+  package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
     guard let json = try object.json("room") else { throw object.missing("room") }
     return try Self(
       room: RoomJSON.decodeSnapshot(Rules.self, from: json), sizeBytes: json.count,
@@ -137,14 +137,14 @@ extension CodableLogic.State: StorableObject {
 }
 
 extension CodableLogic.Event: StorableObject {
-  func writeFields(to writer: inout JSONWriter) {
+  package func writeFields(to writer: inout JSONWriter) {
     if let change { writer.field("data", json: change.json) }
     writer.field("stateBytes", stateBytes)
     writer.field("firedDeadline", firedDeadline)
     writer.field("error", error)
   }
 
-  static func read(from object: inout StoredObject) throws(JSONError) -> Self {
+  package static func read(from object: inout StoredObject) throws(JSONError) -> Self {
     let change = try object.json("data").map { json throws(JSONError) in
       (try RoomJSON.decode(Rules.Event.self, from: json), json)
     }

@@ -1,9 +1,9 @@
 import Foundation
-import JSONText
+package import JSONText
 import RoomCore
 
 /// The JSON of a room's own types. Dates are whole milliseconds since 1970.
-enum RoomJSON {
+package enum RoomJSON {
   /// The max size of a state, and of the events of one command together.
   static let maxBytes = 256 << 10
   /// The levels of JSON that the journal puts around an event.
@@ -27,7 +27,7 @@ enum RoomJSON {
   /// The value as it would be read from the store.
   ///
   /// - Throws: if it would not be readable.
-  static func roundTrip<Value: Codable>(_ value: Value) throws -> (value: Value, json: [UInt8]) {
+  package static func roundTrip<Value: Codable>(_ value: Value) throws -> (value: Value, json: [UInt8]) {
     let text = try encode(value)
     try checkDepth(of: text)
     return (try decode(Value.self, from: text), text)
@@ -88,14 +88,14 @@ extension Timestamp {
 }
 
 extension JSONWriter {
-  mutating func field(_ name: StaticString, json: [UInt8]) {
+  package mutating func field(_ name: StaticString, json: [UInt8]) {
     key(name)
     verbatim(json)
   }
 }
 
 extension JSONObject {
-  mutating func json(_ name: StaticString) throws(JSONError) -> [UInt8]? {
+  package mutating func json(_ name: StaticString) throws(JSONError) -> [UInt8]? {
     try value(name) { reader throws(JSONError) in try reader.verbatim() }
   }
 }

@@ -1,26 +1,26 @@
 import JSONText
-import RoomCore
+package import RoomCore
 
 /// The messages of a `Room` to its clients.
-struct CodableEncoder<Rules: Room>: RoomEncoder {
-  typealias Logic = CodableLogic<Rules>
+package struct CodableEncoder<Rules: Room>: RoomEncoder {
+  package typealias Logic = CodableLogic<Rules>
 
-  let history: String
+  package let history: String
   /// Whose view is encoded, if the room has views.
   private var viewer: ParticipantID?
 
-  init(history: String) { self.history = history }
+  package init(history: String) { self.history = history }
 
-  static var hasViews: Bool { Rules.self is any RoomWithViews.Type }
-  static var hasFullTransients: Bool { true }
+  package static var hasViews: Bool { Rules.self is any RoomWithViews.Type }
+  package static var hasFullTransients: Bool { true }
 
-  func view(for participant: ParticipantID?) -> Self {
+  package func view(for participant: ParticipantID?) -> Self {
     var encoder = self
     encoder.viewer = participant
     return encoder
   }
 
-  func announcement(
+  package func announcement(
     of record: Recorded<Logic.Event>, state: Logic.State, online: Set<ParticipantID>, in dialect: Dialect
   ) -> [UInt8]? {
     var failure = record.event.error
@@ -49,7 +49,7 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
     }
   }
 
-  func sync(
+  package func sync(
     state: Logic.State, head: SequenceNumber, online: Set<ParticipantID>, in dialect: Dialect, now: Timestamp,
     hostAbsence: HostAbsence?
   ) -> [UInt8]? {
@@ -82,11 +82,11 @@ struct CodableEncoder<Rules: Room>: RoomEncoder {
     return try rules.json(of: change.value, for: viewer?.value ?? "")
   }
 
-  func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? {
+  package func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? {
     ServerMessage.message("online", reserving: 256, at: now) { $0.field("online", online.sorted()) }
   }
 
-  func asksForState(_ command: JSONCommand) -> Bool { false }
+  package func asksForState(_ command: JSONCommand) -> Bool { false }
 }
 
 extension RoomWithViews {

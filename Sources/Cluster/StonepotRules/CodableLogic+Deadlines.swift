@@ -1,5 +1,5 @@
 import Foundation
-import RoomCore
+package import RoomCore
 
 extension CodableLogic {
   /// With `repeatsDeadline`: after this many events the next call waits for the timer's next tick, a second later.
@@ -7,11 +7,11 @@ extension CodableLogic {
   /// How often one deadline is repeated. It stops rules that change their state for ever.
   static var maxRepeats: Int { 1000 }
 
-  static func timerDue(_ state: State) -> Timestamp? {
+  package static func timerDue(_ state: State) -> Timestamp? {
     state.firedDeadline == nil ? state.room.deadline.map(Timestamp.init) : nil
   }
 
-  static func timerEvents(_ state: State, context: Void, at moment: Moment) -> [Event] {
+  package static func timerEvents(_ state: State, context: Void, at moment: Moment) -> [Event] {
     var (state, events) = (state, [Event]())
     while let due = timerDue(state), due <= moment.now, events.count < (Rules.repeatsDeadline ? eventsPerTick : 1) {
       events += fire(due, in: &state, at: moment)

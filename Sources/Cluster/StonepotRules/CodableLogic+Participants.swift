@@ -1,10 +1,10 @@
 import Foundation
-import RoomCore
+package import RoomCore
 
 extension CodableLogic {
-  static var watchesParticipants: Bool { true }
+  package static var watchesParticipants: Bool { true }
 
-  static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice? {
+  package static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice? {
     do {
       try state.room.checkAccess(context: CommandContext(participant, at: moment))
       return nil
@@ -13,7 +13,7 @@ extension CodableLogic {
     }
   }
 
-  static func presenceEvents(_ state: State, online: Set<ParticipantID>, at moment: Moment) -> [Event] {
+  package static func presenceEvents(_ state: State, online: Set<ParticipantID>, at moment: Moment) -> [Event] {
     let events = state.room.presenceChanged(online: Set(online.map(\.value)), now: moment.now.date)
     if events.isEmpty { return [] }
     do {

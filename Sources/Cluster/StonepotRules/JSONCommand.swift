@@ -1,23 +1,23 @@
 import JSONText
-import RoomCore
+package import RoomCore
 
 /// A command as `Codable` writes an enum: `{"add": {"amount": 2}}`. Only the room's node decodes it, so gateways need
 /// not know a new command.
-struct JSONCommand: PeerCommand {
-  let bytes: [UInt8]
+package struct JSONCommand: PeerCommand {
+  package let bytes: [UInt8]
 
-  init(bytes: ArraySlice<UInt8>) { self.bytes = Array(bytes) }
+  package init(bytes: ArraySlice<UInt8>) { self.bytes = Array(bytes) }
 
-  init(type: String, data: [UInt8]?) {
+  package init(type: String, data: [UInt8]?) {
     bytes = JSONWriter.object { writer in
       writer.key(dynamic: type)
       writer.verbatim(data ?? Array("{}".utf8))
     }
   }
 
-  var sizeBytes: Int { 128 + bytes.count }
+  package var sizeBytes: Int { 128 + bytes.count }
 
-  var summary: String { String(decoding: bytes.prefix(1024), as: UTF8.self) }
+  package var summary: String { String(decoding: bytes.prefix(1024), as: UTF8.self) }
 
   func decode<Command: Decodable>(as _: Command.Type) throws(JSONError) -> Command {
     try JSONReader.read(bytes) { reader throws(JSONError) in try Self.checkNumbers(&reader) }
@@ -44,7 +44,7 @@ struct JSONCommand: PeerCommand {
   }
 
   /// A retry may have its fields in another order.
-  func fingerprint(into hasher: inout StableHasher) {
+  package func fingerprint(into hasher: inout StableHasher) {
     guard let tree = try? JSONTree(parsing: bytes) else { return bytes.withUnsafeBytes { hasher.combine($0) } }
     hasher.combine(JSONWriter.text(tree.write))
   }
