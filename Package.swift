@@ -142,9 +142,11 @@ let cluster: [Target] = [
     ] + nio,
     swiftSettings: settings),
   .target(name: "StonepotRules", dependencies: ["JSONText", "RoomCore", logging], swiftSettings: settings),
+  .target(name: "CClientFiles"),
   .target(
     name: "StonepotRooms",
     dependencies: [
+      "CClientFiles", .product(name: "HTTPTypes", package: "swift-http-types"),
       "StonepotRules", "JSONText", "RoomCore", "Rooms", "Link", "Gateway", "Server", "Store", "Outgoing", collections,
       logging,
       .product(name: "ArgumentParser", package: "swift-argument-parser"),
@@ -494,11 +496,15 @@ let package = Package(
       path: "benchmarks/micro", swiftSettings: settings),
 
     // The tutorial's example, which is also a package of its own.
-    .executableTarget(
-      name: "vote", dependencies: ["StonepotRooms"], path: "docs/integrate/vote/Sources/vote", packageAccess: false),
-    .testTarget(
-      name: "VoteTests", dependencies: ["vote", "StonepotRooms"], path: "docs/integrate/vote/Tests/VoteTests",
+    .target(
+      name: "VoteRules", dependencies: ["StonepotRules"], path: "docs/integrate/vote/rules/Sources/VoteRules",
       packageAccess: false),
+    .executableTarget(
+      name: "vote", dependencies: ["VoteRules", "StonepotRooms"], path: "docs/integrate/vote/Sources/vote",
+      packageAccess: false),
+    .testTarget(
+      name: "VoteTests", dependencies: ["VoteRules", "StonepotRules"],
+      path: "docs/integrate/vote/rules/Tests/VoteRulesTests", packageAccess: false),
 
     // The second example.
     .executableTarget(

@@ -6,6 +6,7 @@ import StonepotRules
 extension CodableGateway {
   func addRoutes(to router: Router<GatewayContext>, beside routes: Routes) {
     CommandRoute(beside: routes, decode: Self.operation).add(to: router)
+    ClientFile.addRoutes(to: router)
   }
 
   /// A message that has come without a session, which would know what its client has sent and seen.
