@@ -144,6 +144,13 @@ let cluster: [Target] = [
   .target(name: "StonepotRules", dependencies: ["JSONText", "RoomCore", logging], swiftSettings: settings),
   .target(name: "CClientFiles"),
   .target(
+    name: "StonepotClient",
+    dependencies: [
+      "StonepotRules", "JSONText", "RoomCore", collections, .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "NIOTLS", package: "swift-nio"),
+    ] + nio,
+    swiftSettings: settings),
+  .target(
     name: "StonepotRooms",
     dependencies: [
       "CClientFiles", .product(name: "HTTPTypes", package: "swift-http-types"),
@@ -461,6 +468,7 @@ let package = Package(
     .executable(name: "stonepot", targets: ["stonepot"]),
     .executable(name: "stonepot-load", targets: ["stonepot-load"]),
     .library(name: "StonepotRules", targets: ["StonepotRules"]),
+    .library(name: "StonepotClient", targets: ["StonepotClient"]),
     .library(name: "StonepotRooms", targets: ["StonepotRooms"]),
   ],
   dependencies: [
@@ -513,6 +521,14 @@ let package = Package(
 
     .executableTarget(
       name: "test-rooms", dependencies: ["StonepotRooms"], path: "Tests/OwnRooms/Rules", packageAccess: false),
+
+    // Programs with the Swift client.
+    .executableTarget(
+      name: "order-client", dependencies: ["StonepotClient"], path: "docs/integrate/order-client/Sources/order-client",
+      packageAccess: false),
+    .executableTarget(
+      name: "client-driver", dependencies: ["StonepotClient"], path: "Tests/OwnRooms/ClientDriver", packageAccess: false
+    ),
 
     // Programs of releases 0.4.0 and 0.5.0, which must go on compiling.
     .executableTarget(

@@ -3,10 +3,20 @@ import PackageDescription
 
 let package = Package(
   name: "vote",
-  // In a package of your own: .package(url: "…/stonepot", branch: "main")
-  dependencies: [.package(name: "stonepot", path: "../../..")],
+  dependencies: [
+    // In a package of your own: .package(url: "…/stonepot", branch: "main")
+    .package(name: "stonepot", path: "../../.."),
+    .package(path: "rules"),
+  ],
   targets: [
-    .executableTarget(name: "vote", dependencies: [.product(name: "StonepotRooms", package: "stonepot")]),
-    .testTarget(name: "VoteTests", dependencies: ["vote"]),
+    .executableTarget(
+      name: "vote",
+      dependencies: [
+        .product(name: "VoteRules", package: "rules"), .product(name: "StonepotRooms", package: "stonepot"),
+      ]
+    ),
+    .testTarget(
+      name: "VoteTests", dependencies: [.product(name: "VoteRules", package: "rules")],
+      path: "rules/Tests/VoteRulesTests"),
   ]
 )

@@ -1,30 +1,34 @@
 import Foundation
-import StonepotRooms
+import StonepotRules
 
 /// A circle votes on where to eat. Everybody has three votes, and the deadline decides.
-@main
-struct Vote: Room {
-  static let name = "vote"
-
-  enum Command: Decodable {
+public struct Vote {
+  public enum Command: Codable, Sendable {
     case open(places: [String], seconds: Int)
     case vote(place: String)
   }
 
-  enum Event: Codable, Equatable {
+  public enum Event: Codable, Equatable, Sendable {
     case opened(places: [String], until: Date)
     case voted(by: String, place: String)
     case closed(winner: String?)
   }
 
-  var places: [String] = []
+  public var places: [String] = []
   /// The places that each participant has voted for.
-  var votes: [String: [String]] = [:]
-  var deadline: Date?
-  var hasEnded = false
-  var winner: String?
+  public var votes: [String: [String]] = [:]
+  public var deadline: Date?
+  public var hasEnded = false
+  public var winner: String?
 
-  func decide(_ command: Command, context: CommandContext) throws -> [Event] {
+  public init() {}
+}
+
+// In an extension, the compiler warns of a member that nearly matches one of `Room`.
+extension Vote: Room {
+  public static let name = "vote"
+
+  public func decide(_ command: Command, context: CommandContext) throws -> [Event] {
     switch command {
     case .open(let choices, let seconds):
       guard places.isEmpty else { throw Rejection("already_open", "this room has its vote") }
@@ -44,12 +48,12 @@ struct Vote: Room {
   }
 
   /// In a tie, the place that is first on the list wins.
-  func deadlinePassed() -> [Event] {
+  public func deadlinePassed() -> [Event] {
     let counts = Dictionary(votes.values.joined().map { ($0, 1) }, uniquingKeysWith: +)
     return [.closed(winner: places.first { counts[$0] == counts.values.max() ?? 0 })]
   }
 
-  mutating func evolve(_ event: Event) {
+  public mutating func evolve(_ event: Event) {
     switch event {
     case .opened(let choices, let until): (places, deadline) = (choices, until)
     case .voted(let participant, let place): votes[participant, default: []].append(place)

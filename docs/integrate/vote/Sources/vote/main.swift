@@ -1,0 +1,4 @@
+import StonepotRooms
+import VoteRules
+
+await Vote.main()
