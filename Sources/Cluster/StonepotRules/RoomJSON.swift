@@ -22,7 +22,7 @@ package enum RoomJSON {
     return decoder
   }()
 
-  static func encode(_ value: some Encodable) throws -> [UInt8] { Array(try encoder.encode(value)) }
+  package static func encode(_ value: some Encodable) throws -> [UInt8] { Array(try encoder.encode(value)) }
 
   /// The value as it would be read from the store.
   ///
@@ -41,7 +41,7 @@ package enum RoomJSON {
   }
 
   /// The texts of an object's fields. Other values have none.
-  static func fields(of text: [UInt8]) throws(JSONError) -> [String: [UInt8]] {
+  package static func fields(of text: [UInt8]) throws(JSONError) -> [String: [UInt8]] {
     guard text.first == UInt8(ascii: "{") else { return [:] }
     return try JSONReader.read(text) { reader throws(JSONError) in
       var fields: [String: [UInt8]] = [:]
@@ -51,7 +51,7 @@ package enum RoomJSON {
     }
   }
 
-  static func decode<Value: Decodable>(_: Value.Type, from text: [UInt8]) throws(JSONError) -> Value {
+  package static func decode<Value: Decodable>(_: Value.Type, from text: [UInt8]) throws(JSONError) -> Value {
     do {
       return try decoder.decode(Value.self, from: Data(text))
     } catch {
