@@ -41,6 +41,8 @@ const faults = new Set([1002, 1007, 1009]);
 export class Connection {
   /** @type {Status} */
   status = "connecting";
+  /** Messages on the current socket. */
+  sentCount = 0;
   /** @type {WebSocket | undefined} */
   #socket;
   #attempts = 0;
@@ -76,6 +78,7 @@ export class Connection {
   send(message, isAnswered = true) {
     if (this.status !== "online" || !this.#socket) return false;
     this.#socket.send(JSON.stringify(message));
+    this.sentCount += 1;
     if (isAnswered && !this.#isAsked) {
       this.#isAsked = true;
       clearTimeout(this.#timer);
@@ -84,11 +87,9 @@ export class Connection {
     return true;
   }
 
-  /** Reconnects at once with a new address or token. */
-  reopen() {
+  reconnect() {
     this.#drop();
-    this.#attempts = 0;
-    this.#open();
+    this.#comeBack();
   }
 
   close() {
@@ -144,6 +145,7 @@ export class Connection {
     this.#hasFailed = true;
     const socket = new this.#WebSocket(url, protocols);
     this.#socket = socket;
+    this.sentCount = 0;
     let hasOpened = false;
     this.#expect(times.opening);
     socket.addEventListener("open", () => {
@@ -159,8 +161,8 @@ export class Connection {
       this.#listen();
       this.#events.message(JSON.parse(data));
     });
-    socket.addEventListener("close", async ({ code }) => {
-      if (isPast()) return;
+    const ended = async (code = 1006) => {
+      if (this.#socket !== socket) return;
       clearTimeout(this.#timer);
       this.#socket = undefined;
       if (faults.has(code)) {
@@ -174,15 +176,19 @@ export class Connection {
       if (isPast()) return;
       if (answer?.isFinal) this.#become("refused", answer);
       else this.#comeBack(answer?.pause);
-    });
+    };
+    socket.addEventListener("close", ({ code }) => ended(code));
+    // Without a listener the package `ws` throws. Node 22 sends no `close` if the socket does not open.
+    socket.addEventListener("error", () => hasOpened || ended());
   }
 
   /** @param {number} [atLeast] */
   #comeBack(atLeast = 0) {
-    if (this.status !== "connecting") this.#become("offline");
     const pause = Math.min(times.firstPause * 2 ** this.#attempts, times.longestPause) * (0.5 + Math.random() / 2);
     this.#attempts += 1;
     this.#timer = setTimeout(() => this.#open(), Math.max(pause, atLeast));
+    // Last, because the listener may close the connection.
+    if (this.status !== "connecting") this.#become("offline");
   }
 
   /** After some silence, sends a ping. */
@@ -201,16 +207,17 @@ export class Connection {
   #expect(within) {
     this.#isAsked = true;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => {
-      this.#drop();
-      this.#comeBack();
-    }, within);
+    this.#timer = setTimeout(() => this.reconnect(), within);
   }
 
   #look() {
     if (globalThis.document?.visibilityState === "hidden") return;
     if (this.status === "online") this.#ask(times.quickAnswer);
-    else if (this.status === "offline" && !this.#socket) this.reopen();
+    else if (this.status === "offline" && !this.#socket) {
+      this.#drop();
+      this.#attempts = 0;
+      this.#open();
+    }
   }
 }
 

@@ -1,45 +1,76 @@
 /**
- * Sends operations until the room has answered them. Each has an id and the position before its first attempt, so the
- * room applies it once.
+ * Sends operations in order until the room has answered them, and tells what became of each. The rules and their
+ * reasons are in the client protocol, under "Exactly-once operations".
  *
  * @module
  */
 
 /**
+ * @import { Connection } from "./connection.js"
  * @import { Outbox } from "./outbox.js"
- * @import { Operation, Refusal, RoomError } from "./stonepot.d.ts"
+ * @import { Operation, Refusal, RoomError, ServerMessage } from "./stonepot.d.ts"
  */
 
 /**
- * @typedef {object} SenderCallbacks
- * @property {() => number | undefined} seq The client's position; undefined until this connection has told it.
- * @property {(operation: Operation) => void} send
- * @property {(code: string, message: string) => RoomError} makeError
- * @property {(operation: Operation, error: RoomError) => void} [refused]
- * @property {() => void} [retried]
+ * @typedef {object} SenderOptions
+ * @property {(code: string, message: string) => Error & { code: string }} makeError
+ * @property {(operation: Operation, error?: RoomError) => void} [dropped] Refused, or finished by another page.
+ * @property {() => boolean} isOrder Whether the room is an order.
+ * @property {number} [maxInFlight]
  */
 
+/** @typedef {Refusal & { opId?: string, retryable?: boolean }} ServerError */
+
 const retryDelayMillis = 1000;
+const answerTimeoutMillis = 3000;
 const messageTooBig = 1009;
+/** How many messages the rate limit lets pass at once. */
+const maxBurst = 500;
+/** An order does not acknowledge these, so they would hold up all later operations. */
+const unacknowledged = ["follow", "ping", "speaking"];
 
 export class Sender {
-  /** @type {Map<string, { resolve: (seq: number) => void, reject: (error: Error) => void }>} */
+  /** @type {Map<string, PromiseWithResolvers<number>>} */
   #waiting = new Map();
+  /**
+   * `number` counts the connection's messages. `seq` is that of its last event so far.
+   *
+   * @type {Map<string, { number: number, seq?: number, timeout?: ReturnType<typeof setTimeout> }>}
+   */
+  #inFlight = new Map();
+  /** Operations of which an earlier copy may have been applied, or may still be. @type {Set<string>} */
+  #inDoubt;
+  /** The connection's highest `seq`. */
+  #head = 0;
+  /** The next error without an `opId` answers a message with a higher number. */
+  #answered = 0;
+  /** Operations since the outbox was empty. */
+  #burst;
+  #isLive = false;
   #names = { prefix: randomName(), count: 0 };
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #retry;
   /** Why the server refuses connections. @type {Refusal | undefined} */
   #refusal;
   #outbox;
-  #callbacks;
+  #connection;
+  #options;
 
   /**
    * @param {Outbox} outbox
-   * @param {SenderCallbacks} callbacks
+   * @param {Pick<Connection, "send" | "sentCount" | "reconnect" | "status">} connection
+   * @param {SenderOptions} options
    */
-  constructor(outbox, callbacks) {
+  constructor(outbox, connection, options) {
     this.#outbox = outbox;
-    this.#callbacks = callbacks;
+    this.#connection = connection;
+    this.#options = options;
+    this.#inDoubt = new Set(
+      [...outbox].filter(({ after }) => after !== undefined).map(({ opId }) =>
+        opId
+      ),
+    );
+    this.#burst = outbox.size;
   }
 
   /**
@@ -48,81 +79,200 @@ export class Sender {
    */
   add({ data, ...fields }) {
     const opId = `${this.#names.prefix}-${++this.#names.count}`;
-    const operation = { ...fields, opId, data };
-    this.#outbox.add(operation);
-    this.#send(operation);
-    /** @type {Promise<number>} */
-    const done = new Promise((resolve, reject) => this.#waiting.set(opId, { resolve, reject }));
-    if (this.#refusal) this.fail({ ...this.#refusal, opId });
-    return done;
+    this.#burst = this.#outbox.size ? this.#burst + 1 : 1;
+    // A copy, because a retry must be the same operation.
+    this.#outbox.add({
+      ...fields,
+      opId,
+      data: JSON.parse(JSON.stringify(data)),
+    });
+    const waiting = /** @type {PromiseWithResolvers<number>} */ ({});
+    waiting.promise = new Promise((resolve, reject) =>
+      Object.assign(waiting, { resolve, reject })
+    );
+    this.#waiting.set(opId, waiting);
+    if (this.#refusal) this.#fail(opId, this.#refusal);
+    else if (this.#connection.status === "closed") this.close();
+    else this.#sendNext();
+    return waiting.promise;
   }
 
-  sendAll() {
-    for (const operation of this.#outbox.all) this.#send(operation);
+  /** The server has told its position on this connection. */
+  start() {
+    this.#isLive = true;
+    this.#sendNext();
   }
 
-  /**
-   * @param {string} opId
-   * @param {number} seq
-   */
-  acknowledge(opId, seq) {
-    this.#remove(opId)?.resolve(seq);
-  }
-
-  /** @param {Refusal & { opId?: string, retryable?: boolean }} error The `data` of the server's `error`. */
-  fail({ code, message, opId = "", retryable }) {
-    if (retryable) {
-      // Send all of them again, because it is unknown which ones were refused.
-      clearTimeout(this.#retry);
-      this.#retry = setTimeout(() => {
-        this.sendAll();
-        this.#callbacks.retried?.();
-      }, retryDelayMillis);
-      return;
+  /** @param {ServerMessage} message Each one of the connection. */
+  receive({ type, seq = 0, opId = "", participantId, data }) {
+    this.#head = Math.max(this.#head, seq);
+    const copy = this.#inFlight.get(type === "error" ? data.opId : opId);
+    if (copy && (type === "ack" || type === "error")) this.#answered = Math.max(this.#answered, copy.number);
+    if (type === "ack") this.#remove(opId)?.resolve(seq);
+    else if (type === "error") this.#receiveError(data);
+    else if (type === "pong") this.#answered += 1;
+    else if (copy && participantId === this.#outbox.get(opId)?.participantId) {
+      copy.seq = seq;
     }
-    const operation = this.#outbox.get(opId);
-    if (!operation) return;
-    const error = this.#callbacks.makeError(code, message);
-    this.#remove(opId)?.reject(error);
-    this.#callbacks.refused?.(operation, error);
+    this.#sendNext();
   }
 
-  /** The server refuses this client for good. @param {Refusal} refusal */
-  giveUp(refusal) {
+  /** @param {Refusal} [refusal] If the server refuses this client for good. */
+  disconnected(refusal) {
+    // It may be an operation of an earlier page, which would close each later connection, too.
+    const tooBig = refusal?.closeCode === messageTooBig
+      ? [...this.#inFlight.keys()]
+      : [];
+    // The event comes before the `ack`, and may itself be the reason for the end.
+    if (refusal) this.#resolveApplied();
+    this.#stop();
+    if (!refusal) return;
     this.#refusal = refusal;
-    if (refusal.closeCode === messageTooBig) {
-      // It may be an operation of an earlier page, which would close each later connection, too.
-      const sizes = [...this.#outbox.all].map((operation) => ({ opId: operation.opId, size: sizeBytes(operation) }));
-      const [largest] = sizes.sort((a, b) => b.size - a.size);
-      if (largest) this.fail({ ...refusal, opId: largest.opId });
+    for (const opId of [...tooBig, ...this.#waiting.keys()]) {
+      this.#fail(opId, refusal);
     }
-    for (const opId of [...this.#waiting.keys()]) this.fail({ ...refusal, opId });
   }
 
+  /** Call it before closing the connection. Stored operations stay for the next page. */
   close() {
+    this.#resolveApplied();
+    // For programs that close without waiting for answers.
+    if (this.#burst <= maxBurst) this.#sendNext(maxBurst);
+    this.#stop();
+    for (const [opId, { promise, reject }] of this.#waiting) {
+      // A rejection that nobody handles would end the process.
+      promise.catch(() => {});
+      const error = {
+        code: "closed",
+        message: "the client was closed before the answer",
+      };
+      reject(
+        this.#error(
+          error,
+          this.#inDoubt.has(opId) || this.#outbox.isStored(opId),
+        ),
+      );
+    }
+    this.#waiting.clear();
+  }
+
+  #stop() {
+    for (const opId of this.#inFlight.keys()) {
+      this.#inDoubt.add(opId);
+      this.#land(opId);
+    }
     clearTimeout(this.#retry);
+    this.#retry = undefined;
+    this.#isLive = false;
+    this.#head = this.#answered = 0;
+  }
+
+  #resolveApplied() {
+    for (const [opId, { seq }] of this.#inFlight) {
+      if (seq) this.#remove(opId)?.resolve(seq);
+    }
+  }
+
+  #sendNext(maxInFlight = this.#options.maxInFlight ?? 1) {
+    for (const operation of this.#outbox) {
+      if (
+        !this.#isLive || this.#retry !== undefined ||
+        this.#inFlight.size >= maxInFlight
+      ) return;
+      if (!this.#inFlight.has(operation.opId)) this.#send(operation);
+    }
   }
 
   /** @param {Operation} operation */
   #send(operation) {
-    const after = this.#callbacks.seq();
-    if (after === undefined) return;
-    if (operation.after === undefined) this.#outbox.add(Object.assign(operation, { after }));
-    this.#callbacks.send(operation);
+    const { opId } = operation;
+    const other = this.#outbox.changedElsewhere(opId);
+    if (other === null && !this.#waiting.has(opId)) {
+      this.#remove(opId);
+      return this.#options.dropped?.(operation);
+    }
+    if (other !== undefined) this.#inDoubt.add(opId);
+    operation.after = this.#inDoubt.has(opId)
+      ? operation.after ?? other?.after ?? 0
+      : this.#head;
+    this.#outbox.add(operation);
+    this.#connection.send(operation);
+    if (unacknowledged.includes(operation.type) && this.#options.isOrder()) {
+      this.#remove(opId)?.resolve(this.#head);
+    } else this.#inFlight.set(opId, { number: this.#connection.sentCount });
+  }
+
+  /** @param {ServerError} error @returns {void} */
+  #receiveError(error) {
+    const { opId, code } = error;
+    if (!opId) return this.#receiveUnnamed(error);
+    if (!this.#land(opId)) return;
+    if (code === "outcome_unknown") this.#inDoubt.add(opId);
+    const isStale = code === "operation_expired" &&
+      this.#outbox.get(opId)?.after !== this.#head;
+    if (error.retryable) {
+      this.#retry ??= setTimeout(() => {
+        this.#retry = undefined;
+        this.#sendNext();
+      }, retryDelayMillis);
+    } else if (!isStale || this.#inDoubt.has(opId)) this.#fail(opId, error);
+  }
+
+  /** The server has not read a message, which may also be a signal or a ping. @param {ServerError} error */
+  #receiveUnnamed(error) {
+    if (
+      !["rate_limited", "invalid_json", "invalid_message"].includes(error.code)
+    ) return;
+    const isForLast = ++this.#answered === this.#connection.sentCount;
+    for (const [opId, copy] of this.#inFlight) {
+      if (isForLast && copy.number === this.#answered) {
+        return this.#receiveError({ ...error, opId });
+      }
+      copy.timeout ??= setTimeout(() => {
+        if (error.retryable) return this.#connection.reconnect();
+        this.#inDoubt.add(opId);
+        this.#fail(opId, error);
+        this.#sendNext();
+      }, answerTimeoutMillis);
+    }
+  }
+
+  /** @param {string} opId @returns {boolean} Whether it was in flight. */
+  #land(opId) {
+    clearTimeout(this.#inFlight.get(opId)?.timeout);
+    return this.#inFlight.delete(opId);
+  }
+
+  /** @param {string} opId @param {Refusal} refusal */
+  #fail(opId, refusal) {
+    const operation = this.#outbox.get(opId);
+    if (!operation) return;
+    const isShared = this.#outbox.changedElsewhere(opId) !== undefined;
+    const error = this.#error(
+      refusal,
+      isShared || this.#inDoubt.has(opId) ||
+        refusal.code === "operation_expired",
+    );
+    this.#remove(opId)?.reject(error);
+    this.#options.dropped?.(operation, error);
+  }
+
+  /** @param {Refusal} refusal @param {boolean} isOutcomeUnknown */
+  #error({ code, message }, isOutcomeUnknown) {
+    return Object.assign(this.#options.makeError(code, message), {
+      isOutcomeUnknown,
+    });
   }
 
   /** @param {string} opId */
   #remove(opId) {
     const waiting = this.#waiting.get(opId);
+    this.#land(opId);
     this.#outbox.remove(opId);
     this.#waiting.delete(opId);
+    this.#inDoubt.delete(opId);
     return waiting;
   }
-}
-
-/** @param {Operation} operation */
-function sizeBytes(operation) {
-  return new TextEncoder().encode(JSON.stringify(operation)).length;
 }
 
 /** A random unique id. */

@@ -27,6 +27,8 @@ import { Sender } from "./sender.js";
  * @property {(message: SessionMessage) => void} [onMessage] Gets the server's messages, and no event twice.
  * @property {(status: Status, refusal?: Refusal) => void} [onStatus]
  * @property {Storage | null} [storage] Keeps unanswered commands over a reload. By default `localStorage`.
+ * @property {number} [maxInFlight] How many commands may await their answers; by default 1. With more, a retry can change
+ *   their order.
  * @property {typeof WebSocket} [WebSocket] For platforms without their own.
  */
 
@@ -37,6 +39,7 @@ export class Session {
   #position;
   /** Whether the server has sent its position on this connection. */
   #isLive = false;
+  #isOrder = false;
   #options;
   #sender;
   #connection;
@@ -46,16 +49,19 @@ export class Session {
    * @param {SessionOptions} options
    */
   constructor(address, options) {
-    const { participantId, token, fullState, storage = browserStorage() } = options;
+    const {
+      participantId,
+      token,
+      fullState,
+      maxInFlight = 1,
+      storage = browserStorage(),
+    } = options;
     if (!participantId) throw new TypeError("a session needs a participantId");
+    if (!(maxInFlight >= 1)) throw new TypeError("maxInFlight is at least 1");
     const url = roomURL(address);
     if (!token) url.searchParams.set("participantId", participantId);
     this.#options = options;
-    this.#sender = new Sender(new Outbox(url.host + url.pathname, participantId, storage), {
-      seq: () => this.#isLive ? this.#position?.seq : undefined,
-      send: (operation) => this.#connection.send(operation),
-      makeError: (code, message) => Object.assign(new Error(message), { code }),
-    });
+    const outbox = new Outbox(url.host + url.pathname, participantId, storage);
     this.#connection = new Connection({
       door: async () => ({
         ...await connectionTarget(url, token, this.#position),
@@ -64,27 +70,34 @@ export class Session {
       message: (message) => this.#receive(message),
       status: (status, refusal) => {
         this.#isLive = false;
-        if (refusal) this.#sender.giveUp(refusal);
+        this.#sender.disconnected(refusal);
         options.onStatus?.(status, refusal);
       },
     }, options.WebSocket);
+    this.#sender = new Sender(outbox, this.#connection, {
+      makeError: (code, message) => Object.assign(new Error(message), { code }),
+      isOrder: () => this.#isOrder,
+      maxInFlight,
+    });
   }
 
   /**
-   * Sends a command, now or when there is a connection.
+   * Sends a command, when there is a connection and the earlier ones are answered.
    *
    * @param {string} type
    * @param {object} [data]
-   * @returns {Promise<number>} The position of its last event. If the room refuses it, the error has a `code`.
+   * @returns {Promise<number>} The position of its last event. An error has a `code`, and means that the command is never
+   *   applied, unless its `isOutcomeUnknown` is true.
    */
   send(type, data = {}) {
     if (type === "ping") throw new TypeError("ping is reserved");
-    if (this.#connection.status === "closed") throw new TypeError("the session is closed");
-    // A copy, because a retry must be the same command.
+    if (this.#connection.status === "closed") {
+      throw new TypeError("the session is closed");
+    }
     return this.#sender.add({
       type,
       participantId: this.#options.participantId,
-      data: JSON.parse(JSON.stringify(data)),
+      data,
     });
   }
 
@@ -99,7 +112,7 @@ export class Session {
     return this.#isLive && this.#connection.send({ signal, data }, false);
   }
 
-  /** Commands without an answer are kept in the storage for the next session. */
+  /** Commands without an answer are rejected with `closed`, and kept in the storage for the next session. */
   close() {
     this.#sender.close();
     this.#connection.close();
@@ -107,22 +120,29 @@ export class Session {
 
   /** @param {SessionMessage} message */
   #receive(message) {
-    const { type, seq, opId = "", history = "" } = message;
-    if (type === "ack") this.#sender.acknowledge(opId, seq ?? 0);
-    else if (type === "error") this.#sender.fail(message.data);
-    else if (type === "sync") this.#position = { seq: seq ?? 0, history };
-    else if (type !== "resumed" && seq !== undefined && this.#position) {
+    const { type, seq, history = "" } = message;
+    if (type === "sync") this.#isOrder = "data" in message;
+    this.#sender.receive(message);
+    if (type === "sync") this.#position = { seq: seq ?? 0, history };
+    else if (
+      type !== "resumed" && type !== "ack" && seq !== undefined &&
+      this.#position
+    ) {
       if (seq <= this.#position.seq) return;
       this.#position.seq = seq;
     }
-    if (message.online || type === "resumed") this.online = message.online ?? [];
+    if (message.online || type === "resumed") {
+      this.online = message.online ?? [];
+    }
     if (type === "presence") {
       const { participantId, isOnline } = message.data;
-      this.online = this.online.filter((one) => one !== participantId).concat(isOnline ? [participantId] : []).sort();
+      this.online = this.online.filter((one) => one !== participantId).concat(
+        isOnline ? [participantId] : [],
+      ).sort();
     }
     if (!this.#isLive && (type === "sync" || type === "resumed")) {
       this.#isLive = true;
-      this.#sender.sendAll();
+      this.#sender.start();
     }
     this.#options.onMessage?.(message);
   }

@@ -162,7 +162,7 @@ export interface Operation {
   participantId: string;
   participantName?: string;
   opId: string;
-  /** The client's position when it was first sent; missing before that. */
+  /** The room's position before it could be applied; missing until it is sent. */
   after?: number;
   // deno-lint-ignore no-explicit-any
   data: any;
@@ -216,8 +216,10 @@ export interface RoomEvents {
 /** The error for a refused operation. */
 export class RoomError extends Error {
   constructor(code: string, message: string);
-  /** See the client protocol. */
+  /** See the client protocol. It is `closed` after `close()`. */
   code: string;
+  /** Whether the operation may have been applied, or may still be. Otherwise it never is. */
+  isOutcomeUnknown: boolean;
 }
 
 /** One order that several people fill together. Operations return the position of their change or throw a `RoomError`. */

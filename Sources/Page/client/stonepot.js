@@ -35,6 +35,8 @@ export { randomName } from "./sender.js";
 
 /** The error for a refused operation. */
 export class RoomError extends Error {
+  isOutcomeUnknown = false;
+
   /**
    * @param {string} code See the client protocol.
    * @param {string} message
@@ -48,7 +50,17 @@ export class RoomError extends Error {
 
 /** Messages that change nothing in the order. */
 const uncounted = new Set(
-  ["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed", "progress"],
+  [
+    "ack",
+    "error",
+    "presence",
+    "speaking",
+    "resumed",
+    "sync",
+    "pong",
+    "menu_changed",
+    "progress",
+  ],
 );
 
 /** How long `progress` is awaited, in milliseconds. Most connections that are lost are back by then. */
@@ -57,8 +69,8 @@ const progressPatience = 5000;
 export class Room {
   /** @type {Order | null} The order as confirmed by the server. */
   #known = null;
-  /** @type {Order | null} */
-  #order = null;
+  /** Undefined until it is read, because a prediction goes through all pending operations. @type {Order | null | undefined} */
+  #order;
   /** @type {{ seq: number, history: string } | undefined} */
   #position;
   /** @type {Map<keyof RoomEvents, Set<(event: any) => void>>} */
@@ -79,12 +91,19 @@ export class Room {
   #progress;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #awaiting;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #followRetry;
   #speakers = new Speakers(
     (speaking) => {
       const participantId = this.#options.participant.id;
-      this.#connection.send({ type: "speaking", participantId, data: { speaking } }, false);
+      this.#connection.send({
+        type: "speaking",
+        participantId,
+        data: { speaking },
+      }, false);
     },
-    (participantId, speaking) => this.#emit("speaking", { participantId, speaking }),
+    (participantId, speaking) =>
+      this.#emit("speaking", { participantId, speaking }),
   );
   #options;
   #storage;
@@ -100,35 +119,39 @@ export class Room {
   constructor(url, options) {
     this.#url = roomURL(url);
     this.#options = options;
-    this.#storage = options.storage === undefined ? browserStorage() : options.storage;
+    this.#storage = options.storage === undefined
+      ? browserStorage()
+      : options.storage;
     this.#outbox = new Outbox(this.name, options.participant.id, this.#storage);
-    this.#sender = new Sender(this.#outbox, {
-      seq: () => this.#isIn ? this.#position?.seq : undefined,
-      send: (operation) => this.#connection.send(operation),
-      makeError: (code, message) => new RoomError(code, message),
-      refused: (operation, error) => {
-        this.#applied.delete(operation.opId);
-        this.#predict({ isOwn: true });
-        this.#emit("refused", { operation, error });
-      },
-      retried: () => {
-        if (this.#isFollowing && !this.#progress) this.#sendFollow();
-      },
-    });
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
     this.#connection = new Connection({
       door: () =>
-        connectionTarget(this.#url, options.token, this.#known && !hasEnded(this.#known) ? this.#position : undefined),
+        connectionTarget(
+          this.#url,
+          options.token,
+          this.#known && !hasEnded(this.#known) ? this.#position : undefined,
+        ),
       message: (message) => this.#hear(message),
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
-        if (status !== "online") this.#speakers.lose(status === "closed" || status === "refused");
-        if (refusal) this.#sender.giveUp(refusal);
+        if (status !== "online") {
+          this.#speakers.lose(status === "closed" || status === "refused");
+        }
+        this.#sender.disconnected(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
       },
     }, options.WebSocket);
+    this.#sender = new Sender(this.#outbox, this.#connection, {
+      makeError: (code, message) => new RoomError(code, message),
+      isOrder: () => true,
+      dropped: (operation, error) => {
+        this.#applied.delete(operation.opId);
+        this.#predict({ isOwn: true });
+        if (error) this.#emit("refused", { operation, error });
+      },
+    });
   }
 
   /** The room's id. */
@@ -138,7 +161,9 @@ export class Room {
 
   /** The order, including operations that are not confirmed yet; null if nobody has joined. */
   get order() {
-    return this.#order;
+    return this.#order ??= this.pending.filter(({ opId }) =>
+      !this.#applied.has(opId)
+    ).reduce(predicted, this.#known);
   }
 
   /** Whether `order` is known. Before that it is null in any case. */
@@ -153,12 +178,14 @@ export class Room {
 
   /** Operations without an answer. */
   get pending() {
-    return this.#outbox.all;
+    return [...this.#outbox];
   }
 
   /** This client's participant; undefined before they have joined. */
   get me() {
-    return this.#order?.participants.find(({ id }) => id === this.#options.participant.id);
+    return this.order?.participants.find(({ id }) =>
+      id === this.#options.participant.id
+    );
   }
 
   /** The ids of the participants who are speaking, this client's too. */
@@ -169,8 +196,13 @@ export class Room {
   /** Since when the host has been away, by this device's clock; undefined if they are here, or that is not known. */
   get hostAway() {
     const away = this.#hostAway;
-    if (!away || this.status !== "online" || !this.#known || hasEnded(this.#known)) return undefined;
-    return { since: away.since + this.#skew, takeOverAt: away.takeOverAt + this.#skew };
+    if (
+      !away || this.status !== "online" || !this.#known || hasEnded(this.#known)
+    ) return undefined;
+    return {
+      since: away.since + this.#skew,
+      takeOverAt: away.takeOverAt + this.#skew,
+    };
   }
 
   /**
@@ -200,10 +232,11 @@ export class Room {
     return () => listeners.delete(listener);
   }
 
-  /** Closes the room. Operations without an answer are kept for the next page that opens it. */
+  /** Closes the room. Operations without an answer are rejected with `closed`, and kept for the next page that opens it. */
   close() {
     globalThis.removeEventListener?.("pagehide", this.#leave);
     this.#sender.close();
+    clearTimeout(this.#followRetry);
     this.#save();
     this.#connection.close();
   }
@@ -274,7 +307,12 @@ export class Room {
    */
   do(type, data = {}) {
     const { id, name } = this.#options.participant;
-    const done = this.#sender.add({ type, participantId: id, participantName: name, data });
+    const done = this.#sender.add({
+      type,
+      participantId: id,
+      participantName: name,
+      data,
+    });
     this.#predict({ isOwn: true });
     // If nobody waits for the promise, the event reports a refusal.
     done.catch(() => {});
@@ -297,26 +335,44 @@ export class Room {
    */
   #arrive(isResumed = false) {
     this.#isIn = true;
-    if (this.me && (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))) this.#joinAgain();
-    this.#sender.sendAll();
+    if (
+      this.me &&
+      (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))
+    ) this.#joinAgain();
+    this.#sender.start();
   }
 
   /** The server answers with its state. */
   #joinAgain() {
-    this.#connection.send({ type: "join", participantId: this.#options.participant.id, data: {} });
+    this.#connection.send({
+      type: "join",
+      participantId: this.#options.participant.id,
+      data: {},
+    });
   }
 
   /** Each connection must ask for itself. */
   #followAgain() {
-    if (this.status === "closed" || this.status === "refused") return this.#takeProgress(null);
+    if (this.status === "closed" || this.status === "refused") {
+      return this.#takeProgress(null);
+    }
     if (this.#progress) this.#takeProgress(undefined);
-    if (this.#progress === undefined) this.#awaiting ??= setTimeout(() => this.#takeProgress(null), progressPatience);
+    if (this.#progress === undefined) {
+      this.#awaiting ??= setTimeout(
+        () => this.#takeProgress(null),
+        progressPatience,
+      );
+    }
     this.#sendFollow();
   }
 
   /** With an `opId`, by which an older server's refusal is known. */
   #sendFollow() {
-    this.#connection.send({ type: "follow", participantId: this.#options.participant.id, opId: "follow" }, false);
+    this.#connection.send({
+      type: "follow",
+      participantId: this.#options.participant.id,
+      opId: "follow",
+    }, false);
   }
 
   /** @param {Progress | null | undefined} progress */
@@ -331,8 +387,11 @@ export class Room {
   /** @param {ServerMessage} message */
   #hear(message) {
     const { type, data, seq, opId } = message;
+    this.#sender.receive(message);
     if (!uncounted.has(type)) {
-      if (this.#position && seq !== undefined && seq <= this.#position.seq) return;
+      if (this.#position && seq !== undefined && seq <= this.#position.seq) {
+        return;
+      }
       if (opId && this.#outbox.get(opId)) this.#applied.add(opId);
       this.#known = changed(this.#known, message, this.name);
       if (this.#position && seq !== undefined) this.#position.seq = seq;
@@ -360,9 +419,7 @@ export class Room {
       case "progress":
         return this.#takeProgress(data);
       case "ack":
-        if (!opId) return;
-        this.#applied.delete(opId);
-        return this.#sender.acknowledge(opId, seq ?? 0);
+        return void this.#applied.delete(opId ?? "");
       case "error":
         return this.#hearError(data);
     }
@@ -370,10 +427,17 @@ export class Room {
 
   /** @param {{ code: string, message: string, opId?: string, retryable: boolean }} data */
   #hearError(data) {
-    if (data.opId === "follow" && !data.retryable) return this.#takeProgress(null);
+    if (data.opId === "follow" && !data.retryable) {
+      return this.#takeProgress(null);
+    }
     // The host may have read the order, of which nobody is told.
     if (data.code === "host_present") this.#joinAgain();
-    this.#sender.fail(data);
+    if (!data.retryable) return;
+    clearTimeout(this.#followRetry);
+    this.#followRetry = setTimeout(
+      () => this.#isFollowing && !this.#progress && this.#sendFollow(),
+      1000,
+    );
   }
 
   // What is shown
@@ -382,14 +446,15 @@ export class Room {
   #tell(message) {
     this.#hostAway = awayAfter(this.#hostAway, message, this.#known);
     this.#saving ??= setTimeout(() => this.#save(), 1000);
-    this.#predict({ message, isOwn: message.participantId === this.#options.participant.id });
+    this.#predict({
+      message,
+      isOwn: message.participantId === this.#options.participant.id,
+    });
   }
 
   /** @param {Change} change */
   #predict(change) {
-    this.#order = this.#outbox.all
-      .filter(({ opId }) => !this.#applied.has(opId))
-      .reduce(predicted, this.#known);
+    this.#order = undefined;
     this.#emit("change", change);
   }
 
@@ -399,7 +464,9 @@ export class Room {
    * @param {RoomEvents[Type]} event
    */
   #emit(type, event) {
-    for (const listener of [...this.#listeners.get(type) ?? []]) listener(event);
+    for (const listener of [...this.#listeners.get(type) ?? []]) {
+      listener(event);
+    }
   }
 
   // Stored data for the next page
@@ -416,7 +483,11 @@ export class Room {
     try {
       this.#storage?.setItem(
         this.#key,
-        JSON.stringify({ order: this.#known, position: this.#position, me: this.#options.participant.id }),
+        JSON.stringify({
+          order: this.#known,
+          position: this.#position,
+          me: this.#options.participant.id,
+        }),
       );
     } catch {
       // The storage is full, so the next page waits for the server.
@@ -429,9 +500,11 @@ export class Room {
     const { order, position } = JSON.parse(text);
     this.#known = {
       ...order,
-      participants: order.participants.map((/** @type {object} */ one) => ({ ...one, isOnline: false })),
+      participants: order.participants.map((/** @type {object} */ one) => ({
+        ...one,
+        isOnline: false,
+      })),
     };
     this.#position = position;
-    this.#order = this.#outbox.all.reduce(predicted, this.#known);
   }
 }

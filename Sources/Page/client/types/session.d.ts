@@ -11,6 +11,8 @@
  * @property {(message: SessionMessage) => void} [onMessage] Gets the server's messages, and no event twice.
  * @property {(status: Status, refusal?: Refusal) => void} [onStatus]
  * @property {Storage | null} [storage] Keeps unanswered commands over a reload. By default `localStorage`.
+ * @property {number} [maxInFlight] How many commands may await their answers; by default 1. With more, a retry can change
+ *   their order.
  * @property {typeof WebSocket} [WebSocket] For platforms without their own.
  */
 export class Session {
@@ -22,11 +24,12 @@ export class Session {
     /** Who is connected, as of the last message. @type {string[]} */
     online: string[];
     /**
-     * Sends a command, now or when there is a connection.
+     * Sends a command, when there is a connection and the earlier ones are answered.
      *
      * @param {string} type
      * @param {object} [data]
-     * @returns {Promise<number>} The position of its last event. If the room refuses it, the error has a `code`.
+     * @returns {Promise<number>} The position of its last event. An error has a `code`, and means that the command is never
+     *   applied, unless its `isOutcomeUnknown` is true.
      */
     send(type: string, data?: object): Promise<number>;
     /**
@@ -37,7 +40,7 @@ export class Session {
      * @returns {boolean} Whether it was sent.
      */
     signal(signal: string, data?: unknown): boolean;
-    /** Commands without an answer are kept in the storage for the next session. */
+    /** Commands without an answer are rejected with `closed`, and kept in the storage for the next session. */
     close(): void;
     #private;
 }
@@ -69,6 +72,11 @@ export type SessionOptions = {
      * Keeps unanswered commands over a reload. By default `localStorage`.
      */
     storage?: Storage | null | undefined;
+    /**
+     * How many commands may await their answers; by default 1. With more, a retry can change
+     * their order.
+     */
+    maxInFlight?: number | undefined;
     /**
      * For platforms without their own.
      */
