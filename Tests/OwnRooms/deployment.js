@@ -1,6 +1,7 @@
 // Processes of a library program on one store, and their clients. VOTE, TEST_ROOMS and STONEPOT name the programs.
 
 import assert from "node:assert/strict";
+import { createHmac } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Session } from "../../Sources/Page/client/session.js";
 
@@ -16,6 +17,12 @@ export async function until(condition) {
     assert(attempt < 6000, `timeout: ${condition}`);
     await sleep(20);
   }
+}
+
+export function signToken(secret, sub, exp = 2 ** 33) {
+  const encode = (part) => btoa(JSON.stringify(part)).replace(/=+$/, "");
+  const text = [{ alg: "HS256" }, { sub, room: "friday", exp }].map(encode).join(".");
+  return `${text}.${createHmac("sha256", secret).update(text).digest("base64url")}`;
 }
 
 export class Deployment {

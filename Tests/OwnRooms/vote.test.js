@@ -1,8 +1,7 @@
 // The example of docs/integrate/vote as real processes.
 
 import assert from "node:assert/strict";
-import { createHmac } from "node:crypto";
-import { Deployment, NODES, STONEPOT, until, VOTE } from "./deployment.js";
+import { Deployment, NODES, signToken, STONEPOT, until, VOTE } from "./deployment.js";
 
 const places = ["dosa", "pizza"];
 
@@ -75,9 +74,7 @@ Deno.test("with tokens everybody acts as their token says", async () => {
   await using server = new Deployment();
   const secret = "s".repeat(32);
   await server.start(0, ["serve", "--auth", "token", "--token-secret", secret]);
-  const encode = (part) => btoa(JSON.stringify(part)).replace(/=+$/, "");
-  const text = [{ alg: "HS256" }, { sub: "a", room: "friday", exp: 2 ** 33 }].map(encode).join(".");
-  const token = `${text}.${createHmac("sha256", secret).update(text).digest("base64url")}`;
+  const token = signToken(secret, "a");
   const open = (session) => session.send("open", { places, seconds: 60 });
   await assert.rejects(open(server.connect("a")), { code: "unauthorized" });
   await assert.rejects(open(server.connect("b", { token })), { code: "identity_mismatch" });
@@ -105,6 +102,30 @@ Deno.test("a malformed message gets an error that names its cause", async () => 
   }
   socket.close();
   await assert.rejects(server.connect("a").send("vote", { place: "🍕".slice(0, 1) }), { code: "invalid_json" });
+});
+
+Deno.test("the server has the client for a script of any origin, and says when a copy is current", async () => {
+  await using server = new Deployment();
+  await server.start(0, ["serve", "--origins", "https://example.com"]);
+  const url = server.url(0, "page/latest/client/session.js");
+  const script = `import { Session } from "${url}";
+    const session = new Session("${server.url(0, "parties/vote/friday")}", { participantId: "a" });
+    await session.send("open", { places: ["dosa", "pizza"], seconds: 3600 });
+    session.send("vote", { place: "dosa" });
+    session.send("vote", { place: "pizza" });
+    session.close();`;
+  const deno = new Deno.Command(Deno.execPath(), { args: ["eval", script], env: { DENO_DIR: server.folder } });
+  const { success, stderr } = await deno.output();
+  assert(success, new TextDecoder().decode(stderr));
+  await until(async () => (await server.get(0, "parties/vote/friday")).seq === 3);
+
+  const response = await fetch(url);
+  assert.equal(
+    await response.text(),
+    Deno.readTextFileSync(new URL("../../Sources/Page/client/session.js", import.meta.url)),
+  );
+  assert.equal(response.headers.get("access-control-allow-origin"), "*");
+  assert.equal((await fetch(url, { headers: { "if-none-match": response.headers.get("etag") } })).status, 304);
 });
 
 Deno.test("of the commands of an earlier page, only one that is too large is dropped", async () => {
