@@ -18,7 +18,7 @@ from blackbox import Client, Server, free_port, start_cluster, until
 from blackbox.credentials import sign_token
 from conftest import check
 
-ROOT = Path(__file__).parents[2]
+EXAMPLE = Path(__file__).parents[2] / "docs/integrate/sealed-bid"
 ROOM = "hall"
 TOKEN_SECRET = "t" * 32
 ADMIN_TOKEN = "a" * 32
@@ -55,7 +55,7 @@ def website() -> Iterator[Website]:
         def log_message(self, *_: object) -> None:
             pass
 
-    with ThreadingHTTPServer(("127.0.0.1", free_port()), functools.partial(Handler, directory=ROOT)) as server:
+    with ThreadingHTTPServer(("127.0.0.1", free_port()), functools.partial(Handler, directory=EXAMPLE)) as server:
         site = Website(f"http://127.0.0.1:{server.server_port}")
         threading.Thread(target=server.serve_forever, daemon=True).start()
         yield site
@@ -88,8 +88,8 @@ class Bidder:
         # The client asks over HTTP why it was refused.
         person.expects(403)
         self.page.on("websocket", lambda socket: socket.on("framereceived", lambda text: self.received.append(text)))
-        link = f"server=ws://127.0.0.1:{gateway.port}&room={ROOM}&name={self.name}&token={token(self.name)}"
-        self.page.goto(f"{website.url}/docs/integrate/sealed-bid/index.html#{link}")
+        link = f"port={gateway.port}&room={ROOM}&name={self.name}&token={token(self.name)}"
+        self.page.goto(f"{website.url}/#{link}")
 
     def seat(self, name: str):
         return self.page.get_by_role("listitem").filter(has_text=name)
