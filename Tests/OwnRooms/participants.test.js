@@ -19,6 +19,11 @@ function listen(deployment, query) {
   return Object.assign(socket, { messages, closed: new Promise((resolve) => socket.onclose = resolve) });
 }
 
+Deno.test("the log warns at the start that secrets without tokens are open", async () => {
+  await using deployment = await start(false);
+  await until(() => /warning .* rules of Table: --auth token is off.* clients get views/.test(deployment.log));
+});
+
 for (const isCluster of [false, true]) {
   Deno.test(`seats, signals and secrets ${isCluster ? "through a failover" : "on one server"}`, async () => {
     await using deployment = await start(isCluster);

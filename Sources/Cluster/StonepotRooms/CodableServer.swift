@@ -28,6 +28,7 @@ struct CodableServer<Rules: StonepotRules.Room>: ServerApplication {
     }
     webhook = try options.endpoint(&sources)
     self.server = server
+    if let warning = Protection<Rules>.deadlineWarning { self.server.warnings.append(warning) }
     // Missed events are read at once, and each may be large.
     self.server.rooms.replayLimit = 128
     // Stores and peers refuse another cluster's name, in every release. So they refuse another kind of room, too.
@@ -53,7 +54,11 @@ struct CodableServer<Rules: StonepotRules.Room>: ServerApplication {
   }
 
   func clusterRecords(of records: WebhookSender) -> (any ClusterRecords)? { nil }
-  func didListen(port: Int, logger: Logger) {}
+
+  func didListen(port: Int, logger: Logger) {
+    let protection = Protection<Rules>(needsToken: server.gateway.tokens != nil)
+    logger.log(level: protection.level, "\(protection.summary)")
+  }
 
   func makeGateway(
     _ settings: GatewaySettings, backend: (records: WebhookSender, link: any RoomLink)?, logger: Logger

@@ -67,6 +67,18 @@ public protocol Room: Codable, Sendable {
 
   /// Whether an event is sent to the URL of `--webhook`.
   static func isSentToWebhook(_ event: Event) -> Bool
+
+  // Do not implement the rest. These show which of the members above a type has; see Room+Defaults.swift.
+  associatedtype _AccessContext: _RoomParameter = Never
+  associatedtype _PresenceTime: _RoomParameter = Never
+  @_disfavoredOverload func checkAccess(context: _AccessContext) throws
+  @_disfavoredOverload func presenceChanged(online: Set<String>, now: _PresenceTime) -> [Event]
+
+  // Nothing matches these, so the compiler warns of a member that resembles them in the extension with the conformance.
+  func checkAccess(_: _WriteTheLabelContext) throws
+  // The name `view` would hide a global function, and `_view` would resemble `review`.
+  // swift-format-ignore: AlwaysUseLowerCamelCase
+  func view_(for: _ConformToRoomWithViews)
 }
 
 /// A room with secrets. Its clients get only what these methods return, over WebSocket and HTTP.
@@ -80,21 +92,6 @@ public protocol RoomWithViews: Room {
 
   /// What a participant gets instead of an event. Nil, the default, hides the event and its sender.
   static func view(of event: Event, for participant: String) -> Event?
-}
-
-extension RoomWithViews {
-  public static func view(of event: Event, for participant: String) -> Event? { nil }
-}
-
-extension Room {
-  public var deadline: Date? { nil }
-  public func deadlinePassed() -> [Event] { [] }
-  public static var repeatsDeadline: Bool { false }
-  public var hasEnded: Bool { false }
-  public func checkAccess(context: CommandContext) throws {}
-  public func presenceChanged(online: Set<String>, now: Date) -> [Event] { [] }
-  public static var signalTypes: [String] { [] }
-  public static func isSentToWebhook(_ event: Event) -> Bool { false }
 }
 
 /// Who has sent a command, when, and to which room. A test of the rules makes its own:
