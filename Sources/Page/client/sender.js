@@ -65,11 +65,7 @@ export class Sender {
     this.#outbox = outbox;
     this.#connection = connection;
     this.#options = options;
-    this.#inDoubt = new Set(
-      [...outbox].filter(({ after }) => after !== undefined).map(({ opId }) =>
-        opId
-      ),
-    );
+    this.#inDoubt = new Set([...outbox].filter(({ after }) => after !== undefined).map(({ opId }) => opId));
     this.#burst = outbox.size;
   }
 
@@ -81,15 +77,9 @@ export class Sender {
     const opId = `${this.#names.prefix}-${++this.#names.count}`;
     this.#burst = this.#outbox.size ? this.#burst + 1 : 1;
     // A copy, because a retry must be the same operation.
-    this.#outbox.add({
-      ...fields,
-      opId,
-      data: JSON.parse(JSON.stringify(data)),
-    });
+    this.#outbox.add({ ...fields, opId, data: JSON.parse(JSON.stringify(data)) });
     const waiting = /** @type {PromiseWithResolvers<number>} */ ({});
-    waiting.promise = new Promise((resolve, reject) =>
-      Object.assign(waiting, { resolve, reject })
-    );
+    waiting.promise = new Promise((resolve, reject) => Object.assign(waiting, { resolve, reject }));
     this.#waiting.set(opId, waiting);
     if (this.#refusal) this.#fail(opId, this.#refusal);
     else if (this.#connection.status === "closed") this.close();
@@ -111,26 +101,20 @@ export class Sender {
     if (type === "ack") this.#remove(opId)?.resolve(seq);
     else if (type === "error") this.#receiveError(data);
     else if (type === "pong") this.#answered += 1;
-    else if (copy && participantId === this.#outbox.get(opId)?.participantId) {
-      copy.seq = seq;
-    }
+    else if (copy && participantId === this.#outbox.get(opId)?.participantId) copy.seq = seq;
     this.#sendNext();
   }
 
   /** @param {Refusal} [refusal] If the server refuses this client for good. */
   disconnected(refusal) {
     // It may be an operation of an earlier page, which would close each later connection, too.
-    const tooBig = refusal?.closeCode === messageTooBig
-      ? [...this.#inFlight.keys()]
-      : [];
+    const tooBig = refusal?.closeCode === messageTooBig ? [...this.#inFlight.keys()] : [];
     // The event comes before the `ack`, and may itself be the reason for the end.
     if (refusal) this.#resolveApplied();
     this.#stop();
     if (!refusal) return;
     this.#refusal = refusal;
-    for (const opId of [...tooBig, ...this.#waiting.keys()]) {
-      this.#fail(opId, refusal);
-    }
+    for (const opId of [...tooBig, ...this.#waiting.keys()]) this.#fail(opId, refusal);
   }
 
   /** Call it before closing the connection. Stored operations stay for the next page. */
@@ -142,16 +126,8 @@ export class Sender {
     for (const [opId, { promise, reject }] of this.#waiting) {
       // A rejection that nobody handles would end the process.
       promise.catch(() => {});
-      const error = {
-        code: "closed",
-        message: "the client was closed before the answer",
-      };
-      reject(
-        this.#error(
-          error,
-          this.#inDoubt.has(opId) || this.#outbox.isStored(opId),
-        ),
-      );
+      const error = { code: "closed", message: "the client was closed before the answer" };
+      reject(this.#error(error, this.#inDoubt.has(opId) || this.#outbox.isStored(opId)));
     }
     this.#waiting.clear();
   }
@@ -159,7 +135,7 @@ export class Sender {
   #stop() {
     for (const opId of this.#inFlight.keys()) {
       this.#inDoubt.add(opId);
-      this.#land(opId);
+      this.#endFlight(opId);
     }
     clearTimeout(this.#retry);
     this.#retry = undefined;
@@ -168,17 +144,12 @@ export class Sender {
   }
 
   #resolveApplied() {
-    for (const [opId, { seq }] of this.#inFlight) {
-      if (seq) this.#remove(opId)?.resolve(seq);
-    }
+    for (const [opId, { seq }] of this.#inFlight) if (seq) this.#remove(opId)?.resolve(seq);
   }
 
   #sendNext(maxInFlight = this.#options.maxInFlight ?? 1) {
     for (const operation of this.#outbox) {
-      if (
-        !this.#isLive || this.#retry !== undefined ||
-        this.#inFlight.size >= maxInFlight
-      ) return;
+      if (!this.#isLive || this.#retry !== undefined || this.#inFlight.size >= maxInFlight) return;
       if (!this.#inFlight.has(operation.opId)) this.#send(operation);
     }
   }
@@ -192,24 +163,20 @@ export class Sender {
       return this.#options.dropped?.(operation);
     }
     if (other !== undefined) this.#inDoubt.add(opId);
-    operation.after = this.#inDoubt.has(opId)
-      ? operation.after ?? other?.after ?? 0
-      : this.#head;
+    operation.after = this.#inDoubt.has(opId) ? operation.after ?? other?.after ?? 0 : this.#head;
     this.#outbox.add(operation);
     this.#connection.send(operation);
-    if (unacknowledged.includes(operation.type) && this.#options.isOrder()) {
-      this.#remove(opId)?.resolve(this.#head);
-    } else this.#inFlight.set(opId, { number: this.#connection.sentCount });
+    if (unacknowledged.includes(operation.type) && this.#options.isOrder()) this.#remove(opId)?.resolve(this.#head);
+    else this.#inFlight.set(opId, { number: this.#connection.sentCount });
   }
 
   /** @param {ServerError} error @returns {void} */
   #receiveError(error) {
     const { opId, code } = error;
     if (!opId) return this.#receiveUnnamed(error);
-    if (!this.#land(opId)) return;
+    if (!this.#endFlight(opId)) return;
     if (code === "outcome_unknown") this.#inDoubt.add(opId);
-    const isStale = code === "operation_expired" &&
-      this.#outbox.get(opId)?.after !== this.#head;
+    const isStale = code === "operation_expired" && this.#outbox.get(opId)?.after !== this.#head;
     if (error.retryable) {
       this.#retry ??= setTimeout(() => {
         this.#retry = undefined;
@@ -220,14 +187,10 @@ export class Sender {
 
   /** The server has not read a message, which may also be a signal or a ping. @param {ServerError} error */
   #receiveUnnamed(error) {
-    if (
-      !["rate_limited", "invalid_json", "invalid_message"].includes(error.code)
-    ) return;
+    if (!["rate_limited", "invalid_json", "invalid_message"].includes(error.code)) return;
     const isForLast = ++this.#answered === this.#connection.sentCount;
     for (const [opId, copy] of this.#inFlight) {
-      if (isForLast && copy.number === this.#answered) {
-        return this.#receiveError({ ...error, opId });
-      }
+      if (isForLast && copy.number === this.#answered) return this.#receiveError({ ...error, opId });
       copy.timeout ??= setTimeout(() => {
         if (error.retryable) return this.#connection.reconnect();
         this.#inDoubt.add(opId);
@@ -238,7 +201,7 @@ export class Sender {
   }
 
   /** @param {string} opId @returns {boolean} Whether it was in flight. */
-  #land(opId) {
+  #endFlight(opId) {
     clearTimeout(this.#inFlight.get(opId)?.timeout);
     return this.#inFlight.delete(opId);
   }
@@ -248,26 +211,20 @@ export class Sender {
     const operation = this.#outbox.get(opId);
     if (!operation) return;
     const isShared = this.#outbox.changedElsewhere(opId) !== undefined;
-    const error = this.#error(
-      refusal,
-      isShared || this.#inDoubt.has(opId) ||
-        refusal.code === "operation_expired",
-    );
+    const error = this.#error(refusal, isShared || this.#inDoubt.has(opId) || refusal.code === "operation_expired");
     this.#remove(opId)?.reject(error);
     this.#options.dropped?.(operation, error);
   }
 
   /** @param {Refusal} refusal @param {boolean} isOutcomeUnknown */
   #error({ code, message }, isOutcomeUnknown) {
-    return Object.assign(this.#options.makeError(code, message), {
-      isOutcomeUnknown,
-    });
+    return Object.assign(this.#options.makeError(code, message), { isOutcomeUnknown });
   }
 
   /** @param {string} opId */
   #remove(opId) {
     const waiting = this.#waiting.get(opId);
-    this.#land(opId);
+    this.#endFlight(opId);
     this.#outbox.remove(opId);
     this.#waiting.delete(opId);
     this.#inDoubt.delete(opId);

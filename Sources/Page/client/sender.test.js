@@ -56,16 +56,13 @@ class Model {
     });
   }
 
-  oneIn = (/** @type {number} */ count) =>
-    this.isFaulty && this.random.below(count) === 0;
+  oneIn = (/** @type {number} */ count) => this.isFaulty && this.random.below(count) === 0;
 
   /** A lost connection's messages arrive much later. */
   step() {
     if (this.oneIn(10)) this.journal.push(null);
     for (const socket of [...this.sockets]) {
-      if (
-        socket.isLost && socket.toGateway.length + socket.toRoom.length === 0
-      ) this.sockets.delete(socket);
+      if (socket.isLost && socket.toGateway.length + socket.toRoom.length === 0) this.sockets.delete(socket);
       if (this.oneIn(60)) socket.lose();
       if (this.isFaulty && socket.isLost && !this.oneIn(20)) continue;
       if (!socket.hasOpened) socket.open(this.journal.length);
@@ -97,18 +94,9 @@ class Model {
       if (this.oneIn(5)) return socket.refuse("rejected", opId);
       this.journal.push(number);
       if (this.oneIn(10)) return socket.refuse("outcome_unknown", opId, true);
-      socket.toClient.push({
-        type: "event",
-        opId,
-        participantId: "asha",
-        seq: this.journal.length,
-      });
+      socket.toClient.push({ type: "event", opId, participantId: "asha", seq: this.journal.length });
     }
-    socket.toClient.push({
-      type: "ack",
-      opId,
-      seq: this.journal.lastIndexOf(number) + 1,
-    });
+    socket.toClient.push({ type: "ack", opId, seq: this.journal.lastIndexOf(number) + 1 });
   }
 }
 
@@ -125,13 +113,8 @@ class Socket extends EventTarget {
   /** @param {string} text */
   send(text) {
     const message = JSON.parse(text);
-    const isCopy = (/** @type {Operation} */ one) =>
-      one.opId && one.opId === message.opId;
-    equal(
-      [...this.toGateway, ...this.toRoom].filter(isCopy),
-      [],
-      "a second copy on one connection",
-    );
+    const isCopy = (/** @type {Operation} */ one) => one.opId && one.opId === message.opId;
+    equal([...this.toGateway, ...this.toRoom].filter(isCopy), [], "a second copy on one connection");
     this.toGateway.push(message);
   }
 
@@ -170,19 +153,10 @@ Deno.test("each command settles truthfully, and is applied at most once and in o
   const endings = new Set();
   for (let seed = 1; seed <= 300; seed++) {
     const model = new Model(seed * 7919);
-    const [hasTabs, closes, maxInFlight] = [
-      seed % 3 === 0,
-      seed % 4 === 0,
-      seed % 5 === 0 ? 4 : 1,
-    ];
+    const [hasTabs, closes, maxInFlight] = [seed % 3 === 0, seed % 4 === 0, seed % 5 === 0 ? 4 : 1];
     const storage = hasTabs ? memoryStorage() : null;
     const open = () =>
-      new Session("ws://room", {
-        participantId: "asha",
-        storage,
-        maxInFlight,
-        WebSocket: model.WebSocket,
-      });
+      new Session("ws://room", { participantId: "asha", storage, maxInFlight, WebSocket: model.WebSocket });
     const sessions = [open()];
     /** @type {(number | { code: string, isOutcomeUnknown: boolean } | undefined)[]} */
     const results = [];
@@ -192,10 +166,7 @@ Deno.test("each command settles truthfully, and is applied at most once and in o
       if (model.oneIn(8)) {
         const number = results.push(undefined) - 1;
         const settle = (/** @type {any} */ result) => results[number] = result;
-        sessions[0].send("add", { number, isUnreadable: model.oneIn(20) }).then(
-          settle,
-          settle,
-        );
+        sessions[0].send("add", { number, isUnreadable: model.oneIn(20) }).then(settle, settle);
       }
       if (model.oneIn(30)) {
         sessions[0].signal("cursor", { isUnreadable: model.oneIn(3) });
@@ -207,47 +178,24 @@ Deno.test("each command settles truthfully, and is applied at most once and in o
     }
     for (const session of sessions) session.close();
 
-    const applied = /** @type {number[]} */ (model.journal.filter((number) =>
-      number !== null
-    ));
+    const applied = /** @type {number[]} */ (model.journal.filter((number) => number !== null));
     equal(applied, [...new Set(applied)], `seed ${seed}: applied twice`);
     results.forEach((result, number) => {
       const seq = model.journal.indexOf(number) + 1;
       if (typeof result === "number") {
         equal(result, seq, `seed ${seed}: command ${number}`);
       } else if (!result?.isOutcomeUnknown) {
-        equal(
-          seq,
-          0,
-          `seed ${seed}: command ${number} was refused, and applied`,
-        );
+        equal(seq, 0, `seed ${seed}: command ${number} was refused, and applied`);
       }
-      endings.add(
-        typeof result === "number"
-          ? "applied"
-          : `${result?.code} ${result?.isOutcomeUnknown}`,
-      );
+      endings.add(typeof result === "number" ? "applied" : `${result?.code} ${result?.isOutcomeUnknown}`);
     });
-    const acknowledged = applied.filter((number) =>
-      typeof results[number] === "number"
-    );
+    const acknowledged = applied.filter((number) => typeof results[number] === "number");
     if (maxInFlight === 1 && !hasTabs) {
-      equal(
-        acknowledged,
-        acknowledged.toSorted((a, b) =>
-          a - b
-        ),
-        `seed ${seed}`,
-      );
+      equal(acknowledged, acknowledged.toSorted((a, b) => a - b), `seed ${seed}`);
     }
   }
-  const expected = ["closed", "invalid_json", "rejected"].flatMap((
-    code,
-  ) => [`${code} false`, `${code} true`]);
-  equal(
-    [...endings].sort(),
-    ["applied", ...expected, "operation_expired true"].sort(),
-  );
+  const expected = ["closed", "invalid_json", "rejected"].flatMap((code) => [`${code} false`, `${code} true`]);
+  equal([...endings].sort(), ["applied", ...expected, "operation_expired true"].sort());
 });
 
 Deno.test("a backlog keeps its order over a reload, in whatever order the storage lists it", async () => {
@@ -256,12 +204,7 @@ Deno.test("a backlog keeps its order over a reload, in whatever order the storag
   const storage = memoryStorage();
   const key = storage.key;
   storage.key = (index) => key(storage.length - 1 - index);
-  const open = () =>
-    new Session("ws://room", {
-      participantId: "asha",
-      storage,
-      WebSocket: model.WebSocket,
-    });
+  const open = () => new Session("ws://room", { participantId: "asha", storage, WebSocket: model.WebSocket });
   const numbers = Array.from({ length: 700 }, (_, number) => number);
   const first = open();
   for (const number of numbers) first.send("add", { number });

@@ -49,13 +49,7 @@ export class Session {
    * @param {SessionOptions} options
    */
   constructor(address, options) {
-    const {
-      participantId,
-      token,
-      fullState,
-      maxInFlight = 1,
-      storage = browserStorage(),
-    } = options;
+    const { participantId, token, fullState, maxInFlight = 1, storage = browserStorage() } = options;
     if (!participantId) throw new TypeError("a session needs a participantId");
     if (!(maxInFlight >= 1)) throw new TypeError("maxInFlight is at least 1");
     const url = roomURL(address);
@@ -91,14 +85,8 @@ export class Session {
    */
   send(type, data = {}) {
     if (type === "ping") throw new TypeError("ping is reserved");
-    if (this.#connection.status === "closed") {
-      throw new TypeError("the session is closed");
-    }
-    return this.#sender.add({
-      type,
-      participantId: this.#options.participantId,
-      data,
-    });
+    if (this.#connection.status === "closed") throw new TypeError("the session is closed");
+    return this.#sender.add({ type, participantId: this.#options.participantId, data });
   }
 
   /**
@@ -124,21 +112,14 @@ export class Session {
     if (type === "sync") this.#isOrder = "data" in message;
     this.#sender.receive(message);
     if (type === "sync") this.#position = { seq: seq ?? 0, history };
-    else if (
-      type !== "resumed" && type !== "ack" && seq !== undefined &&
-      this.#position
-    ) {
+    else if (type !== "resumed" && type !== "ack" && seq !== undefined && this.#position) {
       if (seq <= this.#position.seq) return;
       this.#position.seq = seq;
     }
-    if (message.online || type === "resumed") {
-      this.online = message.online ?? [];
-    }
+    if (message.online || type === "resumed") this.online = message.online ?? [];
     if (type === "presence") {
       const { participantId, isOnline } = message.data;
-      this.online = this.online.filter((one) => one !== participantId).concat(
-        isOnline ? [participantId] : [],
-      ).sort();
+      this.online = this.online.filter((one) => one !== participantId).concat(isOnline ? [participantId] : []).sort();
     }
     if (!this.#isLive && (type === "sync" || type === "resumed")) {
       this.#isLive = true;

@@ -50,17 +50,7 @@ export class RoomError extends Error {
 
 /** Messages that change nothing in the order. */
 const uncounted = new Set(
-  [
-    "ack",
-    "error",
-    "presence",
-    "speaking",
-    "resumed",
-    "sync",
-    "pong",
-    "menu_changed",
-    "progress",
-  ],
+  ["ack", "error", "presence", "speaking", "resumed", "sync", "pong", "menu_changed", "progress"],
 );
 
 /** How long `progress` is awaited, in milliseconds. Most connections that are lost are back by then. */
@@ -96,14 +86,9 @@ export class Room {
   #speakers = new Speakers(
     (speaking) => {
       const participantId = this.#options.participant.id;
-      this.#connection.send({
-        type: "speaking",
-        participantId,
-        data: { speaking },
-      }, false);
+      this.#connection.send({ type: "speaking", participantId, data: { speaking } }, false);
     },
-    (participantId, speaking) =>
-      this.#emit("speaking", { participantId, speaking }),
+    (participantId, speaking) => this.#emit("speaking", { participantId, speaking }),
   );
   #options;
   #storage;
@@ -119,25 +104,17 @@ export class Room {
   constructor(url, options) {
     this.#url = roomURL(url);
     this.#options = options;
-    this.#storage = options.storage === undefined
-      ? browserStorage()
-      : options.storage;
+    this.#storage = options.storage === undefined ? browserStorage() : options.storage;
     this.#outbox = new Outbox(this.name, options.participant.id, this.#storage);
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
     this.#connection = new Connection({
       door: () =>
-        connectionTarget(
-          this.#url,
-          options.token,
-          this.#known && !hasEnded(this.#known) ? this.#position : undefined,
-        ),
+        connectionTarget(this.#url, options.token, this.#known && !hasEnded(this.#known) ? this.#position : undefined),
       message: (message) => this.#hear(message),
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
-        if (status !== "online") {
-          this.#speakers.lose(status === "closed" || status === "refused");
-        }
+        if (status !== "online") this.#speakers.lose(status === "closed" || status === "refused");
         this.#sender.disconnected(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
@@ -161,9 +138,7 @@ export class Room {
 
   /** The order, including operations that are not confirmed yet; null if nobody has joined. */
   get order() {
-    return this.#order ??= this.pending.filter(({ opId }) =>
-      !this.#applied.has(opId)
-    ).reduce(predicted, this.#known);
+    return this.#order ??= this.pending.filter(({ opId }) => !this.#applied.has(opId)).reduce(predicted, this.#known);
   }
 
   /** Whether `order` is known. Before that it is null in any case. */
@@ -183,9 +158,7 @@ export class Room {
 
   /** This client's participant; undefined before they have joined. */
   get me() {
-    return this.order?.participants.find(({ id }) =>
-      id === this.#options.participant.id
-    );
+    return this.order?.participants.find(({ id }) => id === this.#options.participant.id);
   }
 
   /** The ids of the participants who are speaking, this client's too. */
@@ -196,13 +169,8 @@ export class Room {
   /** Since when the host has been away, by this device's clock; undefined if they are here, or that is not known. */
   get hostAway() {
     const away = this.#hostAway;
-    if (
-      !away || this.status !== "online" || !this.#known || hasEnded(this.#known)
-    ) return undefined;
-    return {
-      since: away.since + this.#skew,
-      takeOverAt: away.takeOverAt + this.#skew,
-    };
+    if (!away || this.status !== "online" || !this.#known || hasEnded(this.#known)) return undefined;
+    return { since: away.since + this.#skew, takeOverAt: away.takeOverAt + this.#skew };
   }
 
   /**
@@ -307,12 +275,7 @@ export class Room {
    */
   do(type, data = {}) {
     const { id, name } = this.#options.participant;
-    const done = this.#sender.add({
-      type,
-      participantId: id,
-      participantName: name,
-      data,
-    });
+    const done = this.#sender.add({ type, participantId: id, participantName: name, data });
     this.#predict({ isOwn: true });
     // If nobody waits for the promise, the event reports a refusal.
     done.catch(() => {});
@@ -335,44 +298,26 @@ export class Room {
    */
   #arrive(isResumed = false) {
     this.#isIn = true;
-    if (
-      this.me &&
-      (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))
-    ) this.#joinAgain();
+    if (this.me && (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))) this.#joinAgain();
     this.#sender.start();
   }
 
   /** The server answers with its state. */
   #joinAgain() {
-    this.#connection.send({
-      type: "join",
-      participantId: this.#options.participant.id,
-      data: {},
-    });
+    this.#connection.send({ type: "join", participantId: this.#options.participant.id, data: {} });
   }
 
   /** Each connection must ask for itself. */
   #followAgain() {
-    if (this.status === "closed" || this.status === "refused") {
-      return this.#takeProgress(null);
-    }
+    if (this.status === "closed" || this.status === "refused") return this.#takeProgress(null);
     if (this.#progress) this.#takeProgress(undefined);
-    if (this.#progress === undefined) {
-      this.#awaiting ??= setTimeout(
-        () => this.#takeProgress(null),
-        progressPatience,
-      );
-    }
+    if (this.#progress === undefined) this.#awaiting ??= setTimeout(() => this.#takeProgress(null), progressPatience);
     this.#sendFollow();
   }
 
   /** With an `opId`, by which an older server's refusal is known. */
   #sendFollow() {
-    this.#connection.send({
-      type: "follow",
-      participantId: this.#options.participant.id,
-      opId: "follow",
-    }, false);
+    this.#connection.send({ type: "follow", participantId: this.#options.participant.id, opId: "follow" }, false);
   }
 
   /** @param {Progress | null | undefined} progress */
@@ -389,9 +334,7 @@ export class Room {
     const { type, data, seq, opId } = message;
     this.#sender.receive(message);
     if (!uncounted.has(type)) {
-      if (this.#position && seq !== undefined && seq <= this.#position.seq) {
-        return;
-      }
+      if (this.#position && seq !== undefined && seq <= this.#position.seq) return;
       if (opId && this.#outbox.get(opId)) this.#applied.add(opId);
       this.#known = changed(this.#known, message, this.name);
       if (this.#position && seq !== undefined) this.#position.seq = seq;
@@ -427,17 +370,12 @@ export class Room {
 
   /** @param {{ code: string, message: string, opId?: string, retryable: boolean }} data */
   #hearError(data) {
-    if (data.opId === "follow" && !data.retryable) {
-      return this.#takeProgress(null);
-    }
+    if (data.opId === "follow" && !data.retryable) return this.#takeProgress(null);
     // The host may have read the order, of which nobody is told.
     if (data.code === "host_present") this.#joinAgain();
     if (!data.retryable) return;
     clearTimeout(this.#followRetry);
-    this.#followRetry = setTimeout(
-      () => this.#isFollowing && !this.#progress && this.#sendFollow(),
-      1000,
-    );
+    this.#followRetry = setTimeout(() => this.#isFollowing && !this.#progress && this.#sendFollow(), 1000);
   }
 
   // What is shown
@@ -446,10 +384,7 @@ export class Room {
   #tell(message) {
     this.#hostAway = awayAfter(this.#hostAway, message, this.#known);
     this.#saving ??= setTimeout(() => this.#save(), 1000);
-    this.#predict({
-      message,
-      isOwn: message.participantId === this.#options.participant.id,
-    });
+    this.#predict({ message, isOwn: message.participantId === this.#options.participant.id });
   }
 
   /** @param {Change} change */
@@ -464,9 +399,7 @@ export class Room {
    * @param {RoomEvents[Type]} event
    */
   #emit(type, event) {
-    for (const listener of [...this.#listeners.get(type) ?? []]) {
-      listener(event);
-    }
+    for (const listener of [...this.#listeners.get(type) ?? []]) listener(event);
   }
 
   // Stored data for the next page
@@ -483,11 +416,7 @@ export class Room {
     try {
       this.#storage?.setItem(
         this.#key,
-        JSON.stringify({
-          order: this.#known,
-          position: this.#position,
-          me: this.#options.participant.id,
-        }),
+        JSON.stringify({ order: this.#known, position: this.#position, me: this.#options.participant.id }),
       );
     } catch {
       // The storage is full, so the next page waits for the server.
@@ -500,10 +429,7 @@ export class Room {
     const { order, position } = JSON.parse(text);
     this.#known = {
       ...order,
-      participants: order.participants.map((/** @type {object} */ one) => ({
-        ...one,
-        isOnline: false,
-      })),
+      participants: order.participants.map((/** @type {object} */ one) => ({ ...one, isOnline: false })),
     };
     this.#position = position;
   }
