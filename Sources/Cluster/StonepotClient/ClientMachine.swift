@@ -196,6 +196,7 @@ struct ClientMachine<State: Decodable> {
     guard let seq = message["seq"]?.integer, seq >= 0 else { return nil }
     if queue.head == nil, type == "sync" || type == "resumed" { goLive(at: seq, now: now) }
     queue.head = queue.head.map { max($0, seq) }
+    queue.roomChanged(by: message["opId"]?.text, isSync: type == "sync")
     switch (type, source) {
     case ("ack", _): queue.acknowledged(message["opId"]?.text, seq: seq)
     case ("resumed", _): break

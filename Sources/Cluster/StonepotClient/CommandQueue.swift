@@ -24,6 +24,8 @@ struct CommandQueue {
     var after: Int64 = 0
     var isInFlight = false
     var isInDoubt = false
+    /// Whether the client has seen each event since sending it, and none was this command's.
+    var isSeenAbsent = true
     /// Its sender has an outcome already. It only holds back the next command until the response arrives.
     var isCancelled = false
 
@@ -62,8 +64,14 @@ struct CommandQueue {
     retryAt = nil
     guard let head, let entry = entries.first, !entry.isInFlight else { return nil }
     if !entry.isInDoubt { entries[0].after = head }
-    entries[0].isInFlight = true
+    (entries[0].isInFlight, entries[0].isSeenAbsent) = (true, true)
     return entry.command.message(opId: opId(of: entry), after: entries[0].after)
+  }
+
+  /// A gateway sends a command again to the room's next owner, which may have forgotten it. So `operation_expired` alone
+  /// does not show that it was never applied.
+  mutating func roomChanged(by opId: String?, isSync: Bool) {
+    if let entry = entries.first, isSync || opId == self.opId(of: entry) { entries[0].isSeenAbsent = false }
   }
 
   mutating func acknowledged(_ opId: String?, seq: Int64) {
@@ -76,7 +84,7 @@ struct CommandQueue {
     guard let entry = entries.first, entry.isInFlight, isUnread || opId == self.opId(of: entry) else { return }
     entries[0].isInFlight = false
     let isExpired = error.code == "operation_expired"
-    if isExpired && !entry.isInDoubt && !entry.isCancelled && head != entry.after { return }
+    if isExpired, entry.isSeenAbsent, !entry.isInDoubt, !entry.isCancelled, head != entry.after { return }
     if isExpired || error.code == "outcome_unknown" { entries[0].isInDoubt = true }
     if isRetryable { retryAt = now + Limits.retryDelay }
     if !isRetryable || entry.isCancelled { settle(at: 0, entries[0].failure(error)) }
