@@ -325,6 +325,12 @@ let clusterTests: [Target] = [
     dependencies: ["StonepotRooms", "StonepotRules", "Server", "RoomCore", "JSONText", logging],
     swiftSettings: settings),
   .testTarget(
+    name: "StonepotClientTests",
+    dependencies: [
+      "StonepotClient", "StonepotRules", "JSONText", "TestSupport", .product(name: "NIOHTTP1", package: "swift-nio"),
+    ],
+    swiftSettings: settings),
+  .testTarget(
     name: "GatewayTests",
     dependencies: [
       "Gateway", "Link", "Load", "TestSupport", coreMetrics,
@@ -523,6 +529,9 @@ let package = Package(
       name: "test-rooms", dependencies: ["StonepotRooms"], path: "Tests/OwnRooms/Rules", packageAccess: false),
 
     // Programs with the Swift client.
+    .executableTarget(
+      name: "vote-client", dependencies: ["VoteRules", "StonepotClient"],
+      path: "docs/integrate/vote/Sources/vote-client", packageAccess: false),
     .executableTarget(
       name: "order-client", dependencies: ["StonepotClient"], path: "docs/integrate/order-client/Sources/order-client",
       packageAccess: false),

@@ -3,15 +3,17 @@ import StonepotClient
 
 /// Lets tests in other languages use the Swift client, with one JSON object per line.
 ///
-///     client-driver URL PARTICIPANT [--token] [--roots PEM] [--as room|views]
+///     client-driver [--roots PEM] [--as room|views] URL PARTICIPANT [--token]
 ///
-/// It reads `{"id", "type", "data"}`, `{"cancel": id}`, `{"token"}` and `{"close": true}`. It writes `{"id", "seq"}`,
-/// `{"id", "code", "isOutcomeUnknown"}`, `{"state"}`, `{"status", "code", "reason"}` and `{"needsToken": true}`.
+/// It reads `{"id", "type", "data"}`, `{"token"}` and `{"close": true}`. It writes `{"id", "seq"}`,
+/// `{"id", "code", "isOutcomeUnknown"}`, `{"state"}`, `{"statesEndedBy"}`, `{"status", "code", "reason"}` and
+/// `{"needsToken": true}`.
 @main
 enum Driver {
   static func main() async throws {
     let arguments = CommandLine.arguments
-    let (url, participant) = (arguments[1], arguments[2])
+    let last = Array(arguments.filter { $0 != "--token" }.suffix(2))
+    let (url, participant) = (last[0], last[1])
     func value(of option: String) -> String? { arguments.drop { $0 != option }.dropFirst().first }
     let tokens = Tokens()
     var options = ClientOptions(trustedRoots: value(of: "--roots"))
@@ -24,7 +26,7 @@ enum Driver {
   }
 
   private struct Request: Decodable {
-    let id: Int?, type: String?, data: JSON?, cancel: Int?, token: String?, close: Bool?
+    let id: Int?, type: String?, data: JSON?, token: String?, close: Bool?
   }
 
   private struct Response: Encodable {
@@ -47,15 +49,12 @@ enum Driver {
           try write(["statesEndedBy": rejection.code])
         }
       }
-      var commands: [Int: Task<Int64, any Error>] = [:]
       for await line in lines {
         let request = try JSONDecoder().decode(Request.self, from: Data(line.utf8))
         if let token = request.token { await tokens.provide(token) }
-        if let id = request.cancel { commands[id]?.cancel() }
         if request.close == true { room.close() }
         guard let id = request.id, let type = request.type else { continue }
         let command = room.submit(.object([type: request.data ?? .object([:])]))
-        commands[id] = command
         group.addTask { try await write(response(to: command, id: id)) }
       }
       room.close()
@@ -69,8 +68,6 @@ enum Driver {
       return Response(id: id, code: error.code, isOutcomeUnknown: false)
     } catch let error as OutcomeUnknown {
       return Response(id: id, code: error.code, isOutcomeUnknown: true)
-    } catch is CancellationError {
-      return Response(id: id, code: "cancelled", isOutcomeUnknown: false)
     }
   }
 

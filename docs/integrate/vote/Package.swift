@@ -15,6 +15,12 @@ let package = Package(
         .product(name: "VoteRules", package: "rules"), .product(name: "StonepotRooms", package: "stonepot"),
       ]
     ),
+    .executableTarget(
+      name: "vote-client",
+      dependencies: [
+        .product(name: "VoteRules", package: "rules"), .product(name: "StonepotClient", package: "stonepot"),
+      ]
+    ),
     .testTarget(
       name: "VoteTests", dependencies: [.product(name: "VoteRules", package: "rules")],
       path: "rules/Tests/VoteRulesTests"),
