@@ -200,15 +200,13 @@ struct ClientMachine<State: Decodable> {
     switch (type, source) {
     case ("ack", _): queue.acknowledged(message["opId"]?.text, seq: seq)
     case ("resumed", _): break
-    case ("sync", _), (_, .fullState): replaceState(by: message, at: seq, isSync: type == "sync")
+    case ("sync", _), (_, .fullState): replaceState(by: message, at: seq)
     case (_, .events(let evolve)): return apply(message, at: seq, with: evolve)
     }
     return nil
   }
 
-  private mutating func replaceState(by message: IncomingMessage, at seq: Int64, isSync: Bool) {
-    // A state between two events of one command may be missing.
-    guard isSync || message.state != nil else { return }
+  private mutating func replaceState(by message: IncomingMessage, at seq: Int64) {
     do throws(JSONError) {
       guard let json = message.state else { throw JSONError(reason: message["error"]?.text ?? "", offset: 0) }
       let state = try RoomJSON.decode(State.self, from: json)

@@ -94,6 +94,15 @@ import Testing
     #expect(client.sent.map(\.after) == [2])
   }
 
+  @Test func aViewThatTheServerCannotEncodeIsReportedUntilTheNextOne() throws {
+    var client = Harness(.fullState(mayBeOrder: false))
+    try client.open()
+    client.receive(#"{"type":"unchanged","error":"too large","seq":1}"#)
+    client.receive(#"{"type":"unchanged","state":[7],"seq":2}"#)
+    let error = Rejection("invalid_state", "the state cannot be read: too large")
+    #expect(client.states == [.success([]), .failure(error), .success([7])])
+  }
+
   @Test func anOrderWithoutParticipantsNeedsNoSync() throws {
     var client = Harness(.fullState(mayBeOrder: true))
     try client.submit(1)
