@@ -307,7 +307,7 @@ let clusterTests: [Target] = [
   .testTarget(
     name: "RoomsTests",
     dependencies: [
-      "Rooms", "Store", "StoreTesting", "TestSupport", "RoomCore", "JSONText", logging,
+      "Rooms", "StonepotRules", "Store", "StoreTesting", "TestSupport", "RoomCore", "JSONText", logging,
       .product(name: "InMemoryLogging", package: "swift-log"),
     ],
     swiftSettings: settings),
@@ -322,7 +322,7 @@ let clusterTests: [Target] = [
     swiftSettings: settings),
   .testTarget(
     name: "StonepotRoomsTests",
-    dependencies: ["StonepotRooms", "StonepotRules", "Server", "RoomCore", "JSONText", logging],
+    dependencies: ["StonepotRooms", "StonepotRules", "Server", "RoomCore", "JSONText", "TestSupport", logging],
     swiftSettings: settings),
   .testTarget(
     name: "StonepotClientTests",

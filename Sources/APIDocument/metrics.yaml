@@ -52,7 +52,10 @@ Rooms:
   rooms_refused_total{because}: >-
     `memory`: as above; `address`, `tenant`: abuse, or a limit that is too low
   rooms_quarantined{scope}: >-
-    rooms in this node's slots that have crashed nodes. `room`: it is set aside; `command`: one of its commands is refused
+    rooms in this node's slots that have crashed nodes. `room`: it is set aside; `command`: one of its commands is refused; `view`: some of
+    its participants are
+  steps_paused: >-
+    kinds of steps that the circuit breaker has paused in all rooms, as this node knows them
   room_loads_total snapshots_total: >-
     many are normal after slots have moved
   room_events_total rooms_deleted_total: >-

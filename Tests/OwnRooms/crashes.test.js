@@ -42,6 +42,74 @@ Deno.test("a command ends two nodes, and is then refused with any id; other room
   assert.equal(cluster.crashes.length, 2);
 });
 
+const ADMIN = ["--admin-token", "a".repeat(16)];
+
+async function admin(server, ...args) {
+  const options = ["admin", "quarantine", ...args, "--url", server.url(0, "")];
+  const env = { STONEPOT_ADMIN_TOKEN: ADMIN[1] };
+  const { stdout } = await new Deno.Command(TEST_ROOMS, { args: options, env, stderr: "inherit" }).output();
+  return new TextDecoder().decode(stdout);
+}
+
+Deno.test("a command that crashes in three rooms is paused for its sender, then for all, until it is released", async () => {
+  await using server = await serve(ADMIN);
+  const crash = (name, room) => server.connect(name, { room }).send("recurse").catch((error) => error.code);
+  const codes = [];
+  for (let room = 0; room < 10; room++) codes.push(await crash("ben", `game${room}`));
+  assert.deepEqual(codes, [...Array(2).fill("command_quarantined"), ...Array(8).fill("step_paused")]);
+  assert.equal(server.crashes.length, 5);
+  assert.match(await admin(server, "list"), /^command:recurse +participant ben +[0-9a-f]{12} +3 /m);
+  await server.connect("ben").send("add", { amount: 1 });
+
+  for (const name of ["chen", "dev"]) assert.equal(await crash(name, name), "step_paused");
+  assert.equal(server.crashes.length, 6);
+  assert.match(await admin(server, "list"), /^command:recurse +everybody /m);
+  await until(async () => /^stonepot_steps_paused 1/m.test(await server.text(0, "metrics")));
+
+  assert.equal(await admin(server, "release", "--step", "command:recurse"), "command:recurse is released\n");
+  await until(async () => /^stonepot_steps_paused 0/m.test(await server.text(0, "metrics")));
+  assert.equal(await crash("ben", "game0"), "command_quarantined");
+  assert.equal(server.crashes.length, 6);
+  assert.equal(await crash("dev", "later"), "command_quarantined");
+});
+
+for (const [step, command] of [["timer", "trapLater"], ["loading:decided", "trapWhenLoaded"]]) {
+  Deno.test(`a hundred rooms whose ${step} traps cause at most eight crashes`, async () => {
+    await using server = await serve(ADMIN);
+    const rooms = Array.from({ length: 100 }, (_, index) => `parties/test/room${index}`);
+    const request = (path, options) =>
+      until(() =>
+        fetch(server.url(0, path), options).then(async (one) => await one.text() && one.status !== 503, () => false)
+      );
+    for (const [index, room] of rooms.entries()) {
+      const body = JSON.stringify({ type: command, participantId: `p${index}`, opId: "1" });
+      await request(room, { method: "POST", body });
+    }
+    await server.ready(0);
+    await server.kill(0);
+    await server.start(0, ["serve"]);
+    for (const room of rooms) await request(room);
+    await until(async () => /^stonepot_steps_paused 1/m.test(await server.text(0, "metrics")));
+    await server.connect("asha").send("add", { amount: 1 });
+    assert.match(await admin(server, "list"), new RegExp(`^${step} +everybody `, "m"));
+    assert(server.crashes.length <= 8, `${server.crashes}`);
+  });
+}
+
+Deno.test("a spectator whose view traps is refused, and the player goes on", async () => {
+  await using server = new Deployment({ program: TEST_ROOMS, env: { RULES: "table" } });
+  await server.start(0, ["serve"]);
+  const asha = server.connect("asha");
+  await asha.send("keep", { secrets: ["first"] });
+  for (let number = 0; number < 5; number++) {
+    const spectator = server.connect(`spectator${number}`);
+    await until(() => spectator.refusal);
+    assert.equal(spectator.refusal.code, "view_quarantined");
+    await asha.send("keep", { secrets: ["next"] });
+  }
+  assert.deepEqual(blamed(server), Array(3).fill("cause=view kind=trap room=friday"));
+});
+
 Deno.test("a command that never ends counts as a crash", async () => {
   await using server = await serve(["--turn-timeout", "3"]);
   await assert.rejects(server.connect("asha").send("hang"), { code: "command_quarantined" });
@@ -75,10 +143,9 @@ Deno.test("a stack overflow names its room, and another command's crash then set
 });
 
 Deno.test("a slow command that ends, and signals from outside, quarantine nothing", async () => {
-  const token = "a".repeat(16);
-  await using server = await serve(["--admin-token", token]);
+  await using server = await serve(ADMIN);
   const request = new Request(server.url(0, "v1/cluster/quarantine"), {
-    headers: { authorization: `Bearer ${token}` },
+    headers: { authorization: `Bearer ${ADMIN[1]}` },
   });
   const suspects = async () => (await (await fetch(request)).json()).total;
   const asha = server.connect("asha");

@@ -57,6 +57,18 @@ tests:
           - {labels: '{alertname="StonepotRoomQuarantined", scope="room"}', value: 1}
       - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
 
+  - name: a step is paused until a new build runs on all nodes
+    interval: 15s
+    input_series:
+      - {series: 'stonepot_steps_paused{job="stonepot", instance="node-1"}', values: 0x3 1x7 0x28}
+      - {series: 'stonepot_steps_paused{job="stonepot", instance="node-2"}', values: 0x3 1x15 0x20}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="StonepotStepPaused"}', value: 1}
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
+
   - name: a node is gone; the others are still connected with each other
     interval: 15s
     input_series:

@@ -31,6 +31,15 @@ groups:
           action: "Run `stonepot admin quarantine list`, and `show` each room. Release it when its rules are corrected, or delete it."
           runbook: docs/operate/troubleshooting.md#a-room-is-quarantined
 
+      # Healthy rooms are affected, too, until an operator acts.
+      - alert: StonepotStepPaused
+        expr: max by (job) (stonepot_steps_paused) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} kinds of steps have crashed nodes in several rooms, and are paused."
+          action: "Run `stonepot admin quarantine list` to see for whom. Roll out corrected rules, or release the step."
+          runbook: docs/operate/troubleshooting.md#a-step-is-paused
+
       # Refusals by the rules are not counted. A failover's few seconds leave the window before the alert fires.
       - alert: StonepotOperationsFail
         expr: >

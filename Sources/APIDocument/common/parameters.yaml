@@ -18,6 +18,7 @@ parameters:
     in: path
     schema: {type: string, minLength: 1, maxLength: 64, pattern: '^[A-Za-z0-9 _.:~-]+$'}
     example: '12'
+  step: {name: step, in: path, schema: {type: string, pattern: '^[A-Za-z0-9_.:~-]{1,128}$'}, example: 'command:addItem'}
   room: {name: room, in: path, schema: {type: string, pattern: '^[A-Za-z0-9_.:~-]{1,128}$'}, example: test_session}
   pageSize:
     name: page_size

@@ -88,7 +88,7 @@ operations:
 
   GET /v1/cluster/quarantine:
     id: listQuarantinedRooms
-    summary: List the rooms that have crashed nodes
+    summary: List the rooms that have crashed nodes, and the paused steps
     description: At most 1000, sorted by name. See docs/operate/troubleshooting.md#a-room-is-quarantined.
     responses:
       200:
@@ -97,6 +97,7 @@ operations:
           properties:
             rooms: {type: array, items: QuarantinedRoom}
             total: {type: integer, minimum: 0}
+            pausedSteps: {type: array, items: PausedStep}
     errors: [NoAdminToken, NoStore, Unavailable]
 
   GET /v1/cluster/quarantine/{room}:
@@ -131,7 +132,16 @@ operations:
       204: {description: Deleted.}
     errors: [NoAdminToken, NotQuarantined, RoomInUse, Unavailable]
 
+  POST /v1/cluster/paused-steps/{step}/release:
+    id: releasePausedStep
+    summary: Resume a step that the circuit breaker has paused
+    description: Its rooms stay quarantined. See docs/operate/troubleshooting.md#a-step-is-paused.
+    responses:
+      204: {description: Released.}
+    errors: [NoAdminToken, NotPaused, NoStore, Unavailable]
+
 errors:
+  NotPaused: {status: 404, codes: [not_paused, not_found], description: No such step is paused.}
   NotQuarantined: {status: 404, codes: [not_quarantined, not_found], description: The room has no crashes.}
   RoomInUse:
     status: 409
@@ -266,15 +276,27 @@ schemas:
       room: string
       status:
         type: string
-        enum: [suspected, command, room]
-        description: '`suspected`: one crash, which has no effect. `command`: one command is refused. `room`: it is set aside.'
+        enum: [suspected, command, view, room]
+        description: >-
+          `suspected`: nothing is refused yet. `command`: one command is refused. `view`: some participants are.
+          `room`: it is set aside.
       cause: {type: CrashCause, description: Of the last crash.}
       crashCount: {type: integer, minimum: 1}
       lastCrashAt: Time
 
+  PausedStep:
+    properties:
+      step: {type: string, description: 'A cause, and the type of its command or event if it has one: `command:addItem`.'}
+      scope: {type: string, enum: [participant, spectators, tenant, everybody], description: For whom it is paused.}
+      participantId?: string
+      tenantId?: string
+      build: {type: string, description: Only nodes of this build of the program pause it.}
+      roomCount: {type: integer, minimum: 1, description: In how many rooms it has crashed.}
+      lastCrashAt: Time
+
   CrashCause:
     type: string
-    enum: [command, timer, loading, presence, reading, snapshot]
+    enum: [command, timer, loading, presence, reading, snapshot, view]
     description: What the room was doing.
 
   RoomCrash:
@@ -287,7 +309,11 @@ schemas:
         enum: [trap, timeout, stall]
         description: A fatal error; a step that has exceeded `--turn-timeout`; or a slow one that may still end.
       cause: CrashCause
-      participantId?: string
+      type?: {type: string, description: 'Of the command, or of the event that was replayed.'}
+      participantId?: {type: string, description: "The command's sender, or whose view it was. Otherwise the room's last sender."}
+      isSpectator?: {type: boolean, description: Whether the view's participant had sent no command.}
+      tenantId?: string
+      build?: {type: string, description: The build whose circuit breaker counts this crash.}
       opId?: string
       fingerprint?: {type: string, description: 'The same for equal commands, whatever their ids and senders are.'}
       command?: {type: string, description: A summary of the command.}

@@ -34,7 +34,7 @@ parameters:
 
 errors:
   RoomNotFound: {status: 404, codes: [room_not_found, not_found], description: Not found.}
-  RoomQuarantined: {status: 423, codes: [room_quarantined], description: The room has crashed nodes. An operator must release it.}
+  RoomQuarantined: {status: 423, codes: [room_quarantined, step_paused], description: Rooms have crashed nodes. An operator must release them.}
 
 schemas:
   RoomState:

@@ -76,6 +76,9 @@ package protocol SessionDelegate {
   /// - Throws: the error for the client.
   func received(_ message: UnsafeRawBufferPointer, in session: RoomSession) throws(RefusalNotice)
 
+  /// For the error about a message that is over the rate limit; nil if it is dropped unread.
+  func opId(of message: UnsafeRawBufferPointer) -> String?
+
   /// The room's output was passed to the client; only if `RoomSession.reportsDeliveries` is set.
   func delivered(in session: RoomSession)
 
@@ -87,6 +90,7 @@ package protocol SessionDelegate {
 }
 
 extension SessionDelegate {
+  package func opId(of message: UnsafeRawBufferPointer) -> String? { nil }
   package func delivered(in session: RoomSession) {}
   package func drained(in session: RoomSession) {}
   package func closed(in session: RoomSession) {}

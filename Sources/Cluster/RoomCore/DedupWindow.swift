@@ -74,6 +74,14 @@ public struct DedupWindow: Sendable, Equatable {
     return entries[start...].lazy.map(\.cause.operation).filter { $0.participant == participant }.map(\.value)
   }
 
+  func contains(_ operation: OperationID) -> Bool { index(of: operation) != nil }
+
+  var lastSender: ParticipantID? { entries.last?.cause.operation.participant }
+
+  func hasOperation(of participant: ParticipantID) -> Bool {
+    entries[firstLive...].contains { $0.cause.operation.participant == participant }
+  }
+
   private static func tag(of operation: OperationID) -> UInt16 { UInt16(truncatingIfNeeded: operation.hashValue) }
 
   private func index(of operation: OperationID) -> Int? {

@@ -26,7 +26,8 @@ public struct RoomID: Hashable, Sendable, Comparable, CustomStringConvertible {
 
 /// The id of a participant.
 ///
-/// Clients may choose any well-formed id. Ids from the journal are not checked again.
+/// Clients may choose any well-formed id. Ids from the journal are not checked again. Ids are compared by their bytes, as
+/// tokens' subjects are (RFC 7519, 2): Swift's strings take the Kelvin sign for a `K`.
 public struct ParticipantID: Hashable, Sendable, Comparable, CustomStringConvertible {
   public let value: String
 
@@ -37,7 +38,21 @@ public struct ParticipantID: Hashable, Sendable, Comparable, CustomStringConvert
   private static let maxBytes = 200
   public var isWellFormed: Bool { value.isName(maxBytes: Self.maxBytes) }
 
-  public static func < (left: ParticipantID, right: ParticipantID) -> Bool { left.value < right.value }
+  /// Stands for a client without a name. It is not well-formed.
+  public static let anonymous = ParticipantID("")
+
+  public static func == (left: ParticipantID, right: ParticipantID) -> Bool {
+    guard left.value == right.value else { return false }
+    // Nearly always both are ASCII, and there is only one way to write that.
+    let count = left.value.utf8.count
+    return count == right.value.utf8.count
+      && (count == left.value.utf16.count || left.value.utf8.elementsEqual(right.value.utf8))
+  }
+
+  public static func < (left: ParticipantID, right: ParticipantID) -> Bool {
+    left.value == right.value ? left.value.utf8.lexicographicallyPrecedes(right.value.utf8) : left.value < right.value
+  }
+
   public var description: String { value }
 }
 

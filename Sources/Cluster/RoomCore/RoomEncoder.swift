@@ -15,6 +15,12 @@ public protocol RoomEncoder: Sendable {
   /// The encoder for one participant's view, or for that of a client without a name.
   func view(for participant: ParticipantID?) -> Self
 
+  /// An encoder whose announcements in dialect `delta` also have the view, if it differs from that of `previous`. Clients
+  /// cannot compute their view from the events that they see.
+  ///
+  /// - Parameter previous: nil if the client's view is not known.
+  func addingView(changedSince previous: Logic.State?) -> Self
+
   /// Whether dialect `full` gets presence and relayed messages, too. Its gateway must agree.
   static var hasFullTransients: Bool { get }
 
@@ -92,6 +98,16 @@ public struct RefusalNotice: RoomRejection {
     code: "unstorable", message: "the store cannot take this operation; it was not applied")
   public static let roomQuarantined = RefusalNotice(
     code: "room_quarantined", message: "this room has crashed the server, and is closed until an operator releases it")
+  public static let viewQuarantined = RefusalNotice(
+    code: "view_quarantined",
+    message:
+      "showing this room to this participant crashes the server, so they are refused until an operator releases it")
+  public static let stepPaused = RefusalNotice(
+    code: "step_paused", message: "opening rooms has crashed the server in several of them, and is paused")
+  /// The codes of the quarantine and its circuit breaker.
+  public static let quarantineCodes: Set = [
+    roomQuarantined.code, "command_quarantined", viewQuarantined.code, stepPaused.code,
+  ]
   public static let outcomeUnknown = RefusalNotice(
     code: "outcome_unknown",
     message: "it is not known whether the operation was saved; send it again with the same opId",
@@ -101,6 +117,7 @@ public struct RefusalNotice: RoomRejection {
 extension RoomEncoder {
   public static var hasViews: Bool { false }
   public func view(for participant: ParticipantID?) -> Self { self }
+  public func addingView(changedSince previous: Logic.State?) -> Self { self }
   public static var hasFullTransients: Bool { false }
   public func settingsChange(now: Timestamp) -> [UInt8]? { nil }
   public func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? { nil }

@@ -47,6 +47,9 @@ public protocol RoomLogic: Sendable {
   /// Whether an event only records that its operation was accepted without a change.
   static func changesNothing(_ event: Event) -> Bool
 
+  /// What the circuit breaker calls this kind of event.
+  static func typeName(of event: Event) -> String
+
   /// Whether an event is reported to the records.
   ///
   /// - Parameter state: the state right after it.
@@ -69,7 +72,13 @@ public protocol RoomLogic: Sendable {
   /// Whether `refusal` and `presenceEvents` are called.
   static var watchesParticipants: Bool { get }
 
-  /// Why somebody may not be in the room or read it; nil if they may. Asked again after each change.
+  /// False if `refusal` is always nil.
+  static var hasAccessCheck: Bool { get }
+
+  /// False if `presenceEvents` is always empty.
+  static var followsPresence: Bool { get }
+
+  /// Why somebody may not be in the room or read it; nil if they may. Asked again after each event.
   ///
   /// - Parameter participant: nil for a client without a name.
   static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice?
@@ -107,7 +116,11 @@ extension RoomLogic {
   public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: State) -> Bool { false }
   public static func revokesTokens(_ event: Event) -> Bool { false }
 
+  public static func typeName(of event: Event) -> String { caseName(of: event) }
+
   public static var watchesParticipants: Bool { false }
+  public static var hasAccessCheck: Bool { false }
+  public static var followsPresence: Bool { false }
   public static func refusal(of participant: ParticipantID?, in state: State, at moment: Moment) -> RefusalNotice? {
     nil
   }
@@ -157,12 +170,18 @@ public protocol RoomCommand: Sendable {
 
   /// What operators are shown if the command crashes a node.
   var summary: String { get }
+
+  /// What the circuit breaker calls this kind of command.
+  var typeName: String { get }
 }
 
 extension RoomCommand {
-  /// The name of an enum's case, without values that may be personal.
-  public var summary: String { String("\(self)".prefix { $0 != "(" }) }
+  public var summary: String { caseName(of: self) }
+  public var typeName: String { caseName(of: self) }
 }
+
+/// The name of an enum's case, without values that may be personal.
+private func caseName(of value: Any) -> String { String("\(value)".prefix { $0 != "(" }) }
 
 /// Why a room refused a command, which changed nothing.
 public protocol RoomRejection: Error, Equatable {
@@ -214,18 +233,23 @@ public struct Operation<Command: RoomCommand>: Sendable {
   /// operation cannot have been sent before.
   public let after: SequenceNumber?
   public let command: Command
+  /// The id of the sender's previous operation, if this one must not overtake it.
+  public var follows: String?
   /// Nil unless the operation is traced. It has no part in what is decided.
   public var trace: TraceParent?
 
-  public init(id: OperationID, after: SequenceNumber?, command: Command, trace: TraceParent? = nil) {
+  public init(
+    id: OperationID, after: SequenceNumber?, command: Command, follows: String? = nil, trace: TraceParent? = nil
+  ) {
     self.id = id
     self.after = after
     self.command = command
+    self.follows = follows
     self.trace = trace
   }
 
   public func with<Other>(command: Other) -> Operation<Other> {
-    Operation<Other>(id: id, after: after, command: command, trace: trace)
+    Operation<Other>(id: id, after: after, command: command, follows: follows, trace: trace)
   }
 
   public var fingerprint: UInt64 {

@@ -20,6 +20,8 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   public private(set) var clock: Timestamp
   /// The fingerprint of a command that is refused without asking the rules, because it has crashed them.
   public var quarantinedCommand: UInt64?
+  /// Whether an operation is refused because others like it have crashed the rules in several rooms.
+  public var isPaused: (@Sendable (Operation<Logic.Command>) -> Bool)?
   private var window: DedupWindow
 
   /// The machine's state before a turn.
@@ -43,6 +45,12 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     return Logic.isHostAPerson(in: state, operations: window.operations(of: host, after: position))
   }
 
+  /// Who has sent the last operation that was applied.
+  public var lastSender: ParticipantID? { window.lastSender }
+
+  /// Whether none of the operations that the room remembers is the participant's.
+  public func isSpectator(_ participant: ParticipantID) -> Bool { !window.hasOperation(of: participant) }
+
   /// Decides an operation without changing anything.
   public func decide(
     _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil
@@ -55,7 +63,9 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     // The sender has seen later positions than this room has, so a deleted room had the same name and may have applied
     // the operation.
     case .new where operation.after.map({ $0 > head }) ?? false: return .rejected(.operationExpired)
+    case .new where isEarly(operation): return .rejected(.outOfOrder)
     case .new where cause.fingerprint == quarantinedCommand: return .rejected(.quarantined)
+    case .new where isPaused?(operation) == true: return .rejected(.paused)
     case .new: break
     }
     let moment = moment(at: now, hostAbsence: hostAbsence)
@@ -66,6 +76,10 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     } catch {
       return .rejected(.logic(error))
     }
+  }
+
+  private func isEarly(_ operation: Operation<Logic.Command>) -> Bool {
+    operation.follows.map { !window.contains(OperationID(participant: operation.id.participant, value: $0)) } ?? false
   }
 
   /// The timer's events; empty if it is too early.
@@ -124,14 +138,18 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
 public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
   case operationConflict
   case operationExpired
+  case outOfOrder
   case quarantined
+  case paused
   case logic(Rejection)
 
   public var code: String {
     switch self {
     case .operationConflict: "operation_conflict"
     case .operationExpired: "operation_expired"
+    case .outOfOrder: "out_of_order"
     case .quarantined: "command_quarantined"
+    case .paused: RefusalNotice.stepPaused.code
     case .logic(let rejection): rejection.code
     }
   }
@@ -142,7 +160,9 @@ public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
     case .operationExpired:
       "after is too old, or beyond this room's last position, so nobody can tell whether the operation was applied; "
         + "read the state and decide again"
+    case .outOfOrder: "the operation that this one follows has not been applied; send both again, in order"
     case .quarantined: "this command has crashed or stalled the server twice, and is refused in this room"
+    case .paused: "this kind of command has crashed the server in several rooms, and is paused"
     case .logic(let rejection): rejection.message
     }
   }
@@ -152,13 +172,14 @@ public enum Refusal<Rejection: RoomRejection>: Error, Equatable {
 
 extension RoomMachine {
   /// The machine's state as JSON.
-  public func snapshot() -> [UInt8] {
+  public func snapshot(addingFields addFields: (inout JSONWriter) -> Void = { _ in }) -> [UInt8] {
     JSONWriter.object { writer in
       writer.field("seq", head.number)
       writer.field("at", clock.millis)
       writer.key("window")
       window.write(to: &writer)
       writer.field("state", state)
+      addFields(&writer)
     }
   }
 

@@ -33,7 +33,7 @@ extension RoomRegistry {
       for summary in page where summary.updatedAt < before {
         // A suspect is tried again, so that it is quarantined and its alert fires.
         let status = quarantine.status(of: summary.room)
-        guard isPaused ? status == .suspected : status != .room else { continue }
+        guard isPaused ? status?.isOnlySuspected == true : status?.isSetAside != true else { continue }
         if try await hasEnded(summary.room, before: before) { ended.append(summary) }
       }
       // Concurrently, so that they share a transaction.
@@ -70,10 +70,10 @@ extension RoomRegistry {
   private func restore(_ id: RoomID, from stored: StoredRoom, before time: Timestamp) async -> Result<Bool, RoomFault> {
     let (lane, steps) = lane(of: id)
     return await withUnsafeContinuation { continuation in
-      lane.post { [settings] in
-        steps.begin(.loading, in: id)
+      lane.post { [settings, quarantine] in
         let result = Result { () throws(RoomFault) in
-          let machine = try RoomMachine<Logic>(room: id, stored: stored, windowCapacity: settings.dedupCapacity)
+          let machine = try steps.load(
+            id, from: stored, windowCapacity: settings.dedupCapacity, restrictions: quarantine.restrictions(of: id))
           // The store does not know the time of a snapshot that was imported without its journal, but the machine does.
           return Logic.hasEnded(machine.state) && machine.clock < time
         }

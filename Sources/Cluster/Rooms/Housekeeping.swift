@@ -40,7 +40,7 @@ extension RoomRegistry {
       let timers = try await store.dueTimers(
         at: time.now(), in: ownership.owned, after: state.withLock { $0.lastDue }, limit: limit)
       state.withLock { $0.lastDue = timers.count < limit ? nil : timers.last }
-      for timer in timers where quarantine.status(of: timer.room) != .room { _ = offer(.timer, to: timer.room) }
+      for timer in timers where !quarantine.isSetAside(timer.room) { _ = offer(.timer, to: timer.room) }
     } catch {
       logger.warning("due timers cannot be read", metadata: ["reason": "\(error.message)"])
     }

@@ -7,10 +7,14 @@ import Synchronization
 /// This node's copy of the crashes in the store.
 ///
 /// A room's crash is saved by its owner, before the slot moves. So the copy is read again after each claim of slots,
-/// before a room is loaded. Otherwise it is only polled while this node waits for an operator.
+/// before a room is loaded. It is polled often while this node waits for an operator, and otherwise now and then, for
+/// steps that have been paused because of other nodes' rooms.
 final class Quarantine: Sendable {
   private struct State {
     var crashes: [RoomID: [RoomCrash]] = [:]
+    /// Of this build.
+    var pauses: [PausedStep] = []
+    var polls = 0
     /// Counts claims of slots.
     var claims = 1
     /// The count at which the last successful read began.
@@ -19,25 +23,37 @@ final class Quarantine: Sendable {
     var waiting: [UnsafeContinuation<StoreError?, Never>]?
   }
 
+  /// Every so many polls read the store although nothing is quarantined.
+  private static let idlePolls = 5
+
   private let state = Mutex(State())
+  /// Spares the rooms of a healthy cluster the lock.
+  private let hasCrashes = Atomic(false)
+  private let build: String
   private let store: (any CrashStore)?
   private let time: any TimeSource
   private let logger: Logger
   private let roomCount = Meter(label: "stonepot_rooms_quarantined", dimensions: [("scope", "room")])
   private let commandCount = Meter(label: "stonepot_rooms_quarantined", dimensions: [("scope", "command")])
+  private let viewCount = Meter(label: "stonepot_rooms_quarantined", dimensions: [("scope", "view")])
+  private let pauseCount = Meter(label: "stonepot_steps_paused")
 
-  init(store: (any CrashStore)?, time: any TimeSource, logger: Logger) {
-    (self.store, self.time, self.logger) = (store, time, logger)
+  init(store: (any CrashStore)?, build: String, time: any TimeSource, logger: Logger) {
+    (self.store, self.build, self.time, self.logger) = (store, build, time, logger)
   }
 
   func status(of room: RoomID) -> QuarantineStatus? {
     state.withLock { $0.crashes[room] }.flatMap { QuarantineStatus($0, now: time.now()) }
   }
 
-  /// The fingerprint of the command that the room must refuse.
-  func command(in room: RoomID) -> UInt64? {
-    if case .command(let fingerprint) = status(of: room) { fingerprint } else { nil }
+  func isSetAside(_ room: RoomID) -> Bool { status(of: room)?.isSetAside == true }
+
+  func restrictions(of room: RoomID) -> Restrictions? {
+    guard hasCrashes.load(ordering: .acquiring) else { return nil }
+    return Restrictions(status: status(of: room), pauses: pauses)
   }
+
+  private var pauses: [PausedStep] { state.withLock { $0.pauses } }
 
   func hasOnlyStalled(_ room: RoomID) -> Bool {
     state.withLock { $0.crashes[room] ?? [] }.allSatisfy { $0.kind == .stall }
@@ -62,14 +78,20 @@ final class Quarantine: Sendable {
   /// Notices what operators have released, and updates the metric.
   nonisolated(nonsending) func poll(owning isOwned: (RoomID) -> Bool) async {
     func statuses() -> [QuarantineStatus] {
-      state.withLock { Array($0.crashes.keys) }.filter(isOwned).compactMap(status).filter { $0 != .suspected }
+      state.withLock { Array($0.crashes.keys) }.filter(isOwned).compactMap(status).filter { !$0.isOnlySuspected }
     }
-    if state.withLock({ $0.readAt < $0.claims }) || !statuses().isEmpty || hasLoadingCrash, let error = await read() {
+    let isDue = state.withLock { state in
+      state.polls += 1
+      return state.readAt < state.claims || !state.pauses.isEmpty || state.polls.isMultiple(of: Self.idlePolls)
+    }
+    if isDue || !statuses().isEmpty || hasLoadingCrash, let error = await read() {
       logger.warning("quarantined rooms cannot be read", metadata: ["reason": "\(error.message)"])
     }
     let all = statuses()
-    roomCount.set(all.count { $0 == .room })
-    commandCount.set(all.count { $0 != .room })
+    roomCount.set(all.count(where: \.isSetAside))
+    commandCount.set(all.count { !$0.isSetAside && $0.command != nil })
+    viewCount.set(all.count { !$0.isSetAside && !$0.viewers.isEmpty })
+    pauseCount.set(pauses.count)
   }
 
   /// The room was deleted, and another may get its name.
@@ -96,12 +118,24 @@ final class Quarantine: Sendable {
       // A damaged table must not keep all rooms from loading.
       logger.error("no room is quarantined, because the crashes cannot be read", metadata: ["reason": "\(error)"])
     }
+    if failure == nil { adopt(crashes) }
     let waiting = state.withLock { state in
-      if failure == nil { (state.crashes, state.readAt) = (Dictionary(grouping: crashes, by: \.room), claims) }
+      if failure == nil { state.readAt = claims }
       return state.waiting.take() ?? []
     }
     for continuation in waiting { continuation.resume(returning: failure) }
     return failure
+  }
+
+  private func adopt(_ crashes: [RoomCrash]) {
+    let (known, current) = (pauses, PausedStep.all(after: crashes, now: time.now()).filter { $0.build == build })
+    state.withLock { ($0.crashes, $0.pauses) = (Dictionary(grouping: crashes, by: \.room), current) }
+    hasCrashes.store(!crashes.isEmpty, ordering: .releasing)
+    for pause in current where !known.contains(where: { $0.name == pause.name && $0.scope == pause.scope }) {
+      logger.error(
+        "a step has crashed nodes in several rooms, and is paused: see admin quarantine list",
+        metadata: ["step": "\(pause.name)", "scope": "\(pause.scope.name)", "build": "\(build)"])
+    }
   }
 
   nonisolated(nonsending) private func waitForRead() async -> StoreError? {

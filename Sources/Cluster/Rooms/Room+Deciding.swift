@@ -10,14 +10,19 @@ extension Room {
   func decide(_ letters: [Letter], on machine: inout Machine, in turn: inout Turn<Logic>) -> ArraySlice<Letter> {
     defer { steps.end() }
     if Logic.watchesParticipants {
-      steps.begin(.presence, in: id)
+      steps.begin(machine.step(.presence), in: id)
+      if restrictions?.concernViews == true { sessions.hasLostAccess = true }
       updateParticipants(of: &machine, in: &turn)
     }
     turn.reserveCapacity(forRequests: letters.count)
     var next = letters.startIndex
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
-      steps.begin(handling: mail, in: id)
+      if mail.isOperation {
+        steps.begin(operation: mail, in: id, of: turn.tenant)
+      } else {
+        steps.begin(machine.step(mail.cause), in: id)
+      }
       if mail.isOperation || mail.isTimer, !hasContext(for: mail, on: machine, in: &turn) { break }
       if let parent = mail.trace { beginSpan(under: parent, arrivedAt: letters[next].arrivedAt, in: &turn) }
       switch mail {
@@ -27,7 +32,7 @@ extension Room {
       case .read(let reader, let answer): turn.readings.append((answer, reading(of: machine, for: reader, in: &turn)))
       case .timer:
         // Otherwise the timer is left for the next search.
-        guard turn.lost == nil, let context = turn.context else { break }
+        guard turn.lost == nil, let context = turn.context, !isPaused(.timer, on: machine) else { break }
         turn.timerWasDue = true
         apply(machine.decideTimer(context: context, now: turn.now), to: &machine, in: &turn)
       case .passivate: turn.mayPassivate = true
@@ -43,7 +48,7 @@ extension Room {
       watchHost(of: machine, at: turn.now)
       next += 1
     }
-    turn.timerDue = Logic.timerDue(machine.state)
+    turn.timerDue = timerDue(of: machine, at: turn.now)
     return letters[next...]
   }
 
@@ -106,9 +111,7 @@ extension Room {
         return
       }
       turn.sayToEveryone(.transient(text), among: sessions.subscribers)
-    case .resync(let session):
-      guard let entry = sessions[session] else { return }
-      turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: subscriber)
+    case .resync(let session): resync(session, on: machine, in: &turn)
     case .close(let session):
       announce(sessions.close(session), of: machine, in: &turn)
     }
@@ -117,13 +120,14 @@ extension Room {
   private func open(
     _ opening: SessionOpening, for subscriber: any RoomSubscriber, on machine: Machine, in turn: inout Turn<Logic>
   ) {
-    if let notice = machine.refusal(of: opening.participant, now: turn.now) {
+    if let notice = refusalToRead(for: opening.participant, on: machine, at: turn.now) {
       return close(opening.session, of: subscriber, because: notice, on: machine, in: &turn)
     }
     let change = sessions.open(opening, for: subscriber)
     if closeIfRevoked(opening.session, on: machine, in: &turn) { return }
     if change != nil { turn.stateChanged() }
     let head = machine.head
+    if Logic.hasAccessCheck { sessions.accessLog.add(opening.participant ?? .anonymous, at: head) }
     if let seen = opening.rehomedAt ?? opening.since, seen > head { turn.isInDoubt = true }
     if let seen = opening.rehomedAt {
       goOn(from: seen, opening, for: subscriber, on: machine, in: &turn)
@@ -139,10 +143,7 @@ extension Room {
         let text = presence(of: participant, isOnline: true, on: machine, at: turn.now)
         turn.say(.to(opening.session, .message(text)), to: subscriber)
       }
-      turn.catchUps.append(
-        CatchUp(
-          session: opening.session, participant: opening.participant, subscriber: subscriber, since: since, head: head,
-          state: machine.state))
+      turn.catchUps.append(catchUp(opening, for: subscriber, since: since, on: machine))
     } else {
       turn.say(sync(for: opening.session, in: opening.dialect, of: machine, in: &turn), to: subscriber)
     }
@@ -177,10 +178,7 @@ extension Room {
       head.number - seen.number <= Int64(environment.settings.replayLimit)
     {
       turn.say(.to(opening.session, .resuming(head: head, nil)), to: subscriber)
-      turn.catchUps.append(
-        CatchUp(
-          session: opening.session, participant: opening.participant, subscriber: subscriber, since: seen, head: head,
-          state: machine.state))
+      turn.catchUps.append(catchUp(opening, for: subscriber, since: seen, on: machine))
     } else {
       turn.say(sync(for: opening.session, in: opening.dialect, of: machine, in: &turn), to: subscriber)
     }
@@ -228,6 +226,10 @@ extension Room {
       refuse(.identityMismatch, sender, in: &turn)
       return
     }
+    // The command would give the session that participant's view.
+    if entry.participant == nil, let notice = restrictions?.refusal(ofView: participant, in: machine) {
+      return refuse(notice, sender, in: &turn)
+    }
     guard let context = turn.context else { return refuse(failure(.storeUnavailable), sender, in: &turn) }
     switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
     {
@@ -249,7 +251,7 @@ extension Room {
         tellStateIfAsked(operation, sender, of: machine, in: &turn)
       }
     case .settled(let sequence):
-      if Logic.includes(participant, in: machine.state), machine.refusal(of: participant, now: turn.now) == nil {
+      if Logic.includes(participant, in: machine.state), refusal(of: participant, on: machine, at: turn.now) == nil {
         announce(bind(sender, to: participant, on: machine, in: &turn), of: machine, in: &turn)
       }
       acknowledge(sender, at: sequence, in: &turn)
@@ -267,6 +269,7 @@ extension Room {
   private func reply(
     to question: RoomQuestion<Logic.Command>, on machine: inout Machine, in turn: inout Turn<Logic>
   ) -> RoomReply<Logic.State> {
+    if isPaused(.reading, on: machine) { return .refused(.stepPaused) }
     hear(question, on: machine, in: &turn)
     guard let operation = question.operation else { return .stands(at: machine.head, machine.state) }
     guard let context = turn.context else { return .refused(failure(.storeUnavailable)) }
@@ -334,20 +337,29 @@ extension Room {
     if records.isEmpty { return }
     turn.stateChanged()
     let isSummedUp = records.count > environment.settings.announcedSingly
-    for record in records {
-      machine.apply(record)
-      turn.records.append(record)
-      if Logic.isReported(record.event, in: machine.state) { turn.report(record, machine.state) }
-      announce(record, after: machine.state, isSummedUp: isSummedUp, in: &turn)
+    if Logic.hasAccessCheck || Encoder.hasViews {
+      applyGuarded(records, to: &machine, isSummedUp: isSummedUp, in: &turn)
+    } else {
+      for record in records {
+        apply(record, to: &machine, in: &turn)
+        announce(record, after: machine.state, isSummedUp: isSummedUp, in: &turn)
+      }
+      if isSummedUp { announceSummary(of: machine, in: &turn) }
     }
-    if isSummedUp { announceSummary(of: machine, in: &turn) }
     guard records.contains(where: { Logic.revokesTokens($0.event) }) else { return }
     for session in sessions.numbers { closeIfRevoked(session, on: machine, in: &turn) }
   }
 
+  @inline(__always)
+  func apply(_ record: Recorded<Logic.Event>, to machine: inout Machine, in turn: inout Turn<Logic>) {
+    machine.apply(record)
+    turn.records.append(record)
+    if Logic.isReported(record.event, in: machine.state) { turn.report(record, machine.state) }
+  }
+
   /// Not part of `apply`, where a closure that captures the machine would copy its state.
   @inline(never)
-  private func announce(
+  func announce(
     _ record: Recorded<Logic.Event>, after state: Logic.State, isSummedUp: Bool, in turn: inout Turn<Logic>
   ) {
     announce(at: record.sequence, in: &turn) { encoder, dialect in
@@ -356,7 +368,7 @@ extension Room {
     }
   }
 
-  private func announceSummary(of machine: Machine, in turn: inout Turn<Logic>) {
+  func announceSummary(of machine: Machine, in turn: inout Turn<Logic>) {
     announce(at: machine.head, in: &turn) { [now = turn.now] encoder, dialect in
       guard dialect == .full else { return nil }
       return encoder.sync(
@@ -367,7 +379,6 @@ extension Room {
   @inline(__always)
   private func announce(at sequence: SequenceNumber, in turn: inout Turn<Logic>, encode: (Encoder, Dialect) -> [UInt8]?)
   {
-    if Encoder.hasViews { return announceViews(at: sequence, in: &turn, encode: encode) }
     let full = sessions.hasSessions(in: .full) ? encode(environment.encoder, .full) : nil
     let delta = sessions.hasSessions(in: .delta) ? encode(environment.encoder, .delta) : nil
     turn.announce(sequence, full: full, delta: delta, among: sessions.subscribers)
@@ -406,7 +417,8 @@ extension Room {
   }
 
   private func refuse(_ refusal: Refusal<Logic.Rejection>, _ sender: Sender, in turn: inout Turn<Logic>) {
-    refuse(RefusalNotice(code: refusal.code, message: refusal.message), sender, in: &turn)
+    let notice = RefusalNotice(code: refusal.code, message: refusal.message, isRetryable: refusal == .outOfOrder)
+    refuse(notice, sender, in: &turn)
   }
 
   private func refuse(_ notice: RefusalNotice, _ sender: Sender, in turn: inout Turn<Logic>) {
@@ -423,8 +435,17 @@ extension Room {
     return .to(session, .sync(head: machine.head, stateText(of: machine, for: viewer, in: dialect, in: &turn)))
   }
 
+  /// Sends a session the whole state, or closes it if it may not have that.
+  func resync(_ session: SessionNumber, on machine: Machine, in turn: inout Turn<Logic>) {
+    guard let entry = sessions[session] else { return }
+    if let notice = refusalToRead(for: entry.participant, on: machine, at: turn.now) {
+      return close(session, of: entry.subscriber, because: notice, on: machine, in: &turn)
+    }
+    turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: entry.subscriber)
+  }
+
   private func reading(of machine: Machine, for reader: ParticipantID?, in turn: inout Turn<Logic>) -> RoomReading {
-    if let notice = machine.refusal(of: reader, now: turn.now) { return .refused(notice) }
+    if let notice = refusalToRead(for: reader, on: machine, at: turn.now) { return .refused(notice) }
     return stateText(of: machine, for: reader, in: .full, in: &turn).map { .state($0) } ?? .empty
   }
 
@@ -437,6 +458,7 @@ extension Room {
       environment.encoder.view(for: viewer).sync(
         state: machine.state, head: machine.head, online: sessions.online, in: dialect, now: now, hostAbsence: absence)
     }
-    return Encoder.hasViews ? encode().map { turn.counting($0) } : turn.sync(in: dialect, make: encode)
+    guard Encoder.hasViews else { return turn.sync(in: dialect, make: encode) }
+    return steps.viewing(as: viewer, machine, encode).map { turn.counting($0) }
   }
 }

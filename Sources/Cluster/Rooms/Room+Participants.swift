@@ -9,11 +9,27 @@ extension Room {
     repeat { closeRefusedSessions(on: machine, in: &turn) } while followPresence(on: &machine, in: &turn)
   }
 
-  func closeRefusedSessions(on machine: Machine, in turn: inout Turn<Logic>) {
-    guard Logic.watchesParticipants, sessions.accessCheckedAt != machine.head else { return }
-    sessions.accessCheckedAt = machine.head
+  /// Why somebody may not see the room in this state; nil if they may.
+  func refusal(of participant: ParticipantID?, on machine: Machine, at now: Timestamp) -> RefusalNotice? {
+    guard Logic.watchesParticipants else { return nil }
+    if let notice = restrictions?.refusal(ofView: participant, in: machine) { return notice }
+    guard Logic.hasAccessCheck else { return nil }
+    return steps.viewing(as: participant, machine) { machine.refusal(of: participant, now: now) }
+  }
+
+  func refusalToRead(for participant: ParticipantID?, on machine: Machine, at now: Timestamp) -> RefusalNotice? {
+    isPaused(.reading, on: machine) ? .stepPaused : refusal(of: participant, on: machine, at: now)
+  }
+
+  func isPaused(_ cause: RoomStep.Cause, on machine: Machine) -> Bool {
+    restrictions?.isPaused(cause, machine.step(cause)) == true
+  }
+
+  private func closeRefusedSessions(on machine: Machine, in turn: inout Turn<Logic>) {
+    guard sessions.hasLostAccess else { return }
+    sessions.hasLostAccess = false
     for (session, entry) in sessions.entries {
-      guard let notice = machine.refusal(of: entry.participant, now: turn.now) else { continue }
+      guard let notice = refusal(of: entry.participant, on: machine, at: turn.now) else { continue }
       close(session, of: entry.subscriber, because: notice, on: machine, in: &turn)
     }
   }
@@ -32,14 +48,14 @@ extension Room {
   ///
   /// - Returns: whether the state or the sessions have changed.
   private func followPresence(on machine: inout Machine, in turn: inout Turn<Logic>) -> Bool {
-    guard sessions.isPresenceChanged, !isPresenceDue else { return false }
+    guard sessions.isPresenceChanged, !isPresenceDue, !isPaused(.presence, on: machine) else { return false }
     guard turn.lost == nil else {
       presenceIsDue()
       return false
     }
     sessions.isPresenceChanged = false
     if machine.head == .zero, sessions.isEmpty { return false }
-    steps.begin(.presence, in: id)
+    steps.begin(machine.step(.presence), in: id)
     let records = machine.decidePresence(online: sessions.online, now: turn.now)
     if records.isEmpty { return false }
     let address = sessions.entries.values.first?.address
@@ -53,16 +69,73 @@ extension Room {
     return true
   }
 
-  /// Sends each session its own form of a change, which is encoded once for each participant and dialect.
-  func announceViews(
-    at sequence: SequenceNumber, in turn: inout Turn<Logic>, encode: (Encoder, Dialect) -> [UInt8]?
+  /// Applies the events of one step for rules with secrets. Access is checked in the state after each event.
+  ///
+  /// Whoever is refused gets neither that event nor the step's later ones. They are closed after the step, or get the whole
+  /// state if they have access again by then.
+  @inline(never)
+  func applyGuarded(
+    _ records: [Recorded<Logic.Event>], to machine: inout Machine, isSummedUp: Bool, in turn: inout Turn<Logic>
+  ) {
+    let (before, sender, now) = (machine.state, records[0].participant, turn.now)
+    let viewers = sessions.viewers
+    var refused: Set<ParticipantID> = []
+    sessions.accessLog.follow(
+      Logic.hasAccessCheck ? viewers : [], at: machine.head, maxMissedEvents: environment.settings.replayLimit)
+    for record in records {
+      apply(record, to: &machine, in: &turn)
+      var log = sessions.accessLog
+      // If the rules crash for everybody, then they do so for the sender first, and the command is blamed.
+      if let sender { _ = refusal(of: sender, on: machine, at: now) }
+      refused.formUnion(log.advance { refusal(of: $0, on: machine, at: now) == nil }.filter(viewers.contains))
+      sessions.accessLog = log
+      guard Encoder.hasViews || !refused.isEmpty else {
+        announce(record, after: machine.state, isSummedUp: isSummedUp, in: &turn)
+        continue
+      }
+      let isLast = record.sequence == records.last?.sequence
+      announceSingly(on: machine, sender: sender, except: refused, in: &turn) { [machine] encoder, dialect in
+        if isSummedUp, dialect == .full {
+          guard isLast else { return nil }
+          return encoder.sync(
+            state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
+        }
+        return (isLast ? encoder.addingView(changedSince: before) : encoder)
+          .announcement(of: record, state: machine.state, online: sessions.online, in: dialect)
+      }
+    }
+    guard !refused.isEmpty else {
+      if isSummedUp, !Encoder.hasViews { announceSummary(of: machine, in: &turn) }
+      return
+    }
+    // Not closed at once: the sender may be among them, and its command must still be acknowledged.
+    sessions.hasLostAccess = true
+    for (session, entry) in sessions.entries
+    where refused.contains(entry.participant ?? .anonymous)
+      && refusal(of: entry.participant, on: machine, at: now) == nil
+    {
+      turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: entry.subscriber)
+    }
+  }
+
+  /// Sends each session its own form of the last change, which is encoded once for each view and dialect.
+  private func announceSingly(
+    on machine: Machine, sender: ParticipantID?, except refused: Set<ParticipantID>, in turn: inout Turn<Logic>,
+    encode: (Encoder, Dialect) -> [UInt8]?
   ) {
     var texts: [Viewer: [UInt8]?] = [:]
-    for (session, entry) in sessions.entries {
-      let viewer = Viewer(participant: entry.participant, dialect: entry.dialect)
-      let text = texts[viewer] ?? encode(environment.encoder.view(for: entry.participant), entry.dialect)
+    var receivers = Array(sessions.entries.lazy.filter { !refused.contains($0.value.participant ?? .anonymous) })
+    // The sender comes first, as for access.
+    _ = receivers.partition { $0.value.participant != sender }
+    for (session, entry) in receivers {
+      let viewer = Viewer(participant: Encoder.hasViews ? entry.participant : nil, dialect: entry.dialect)
+      let text =
+        texts[viewer]
+        ?? steps.viewing(as: entry.participant, machine) {
+          encode(environment.encoder.view(for: viewer.participant), entry.dialect)
+        }
       texts[viewer] = .some(text)
-      if let text { turn.say(.to(session, .change(at: sequence, turn.counting(text))), to: entry.subscriber) }
+      if let text { turn.say(.to(session, .change(at: machine.head, turn.counting(text))), to: entry.subscriber) }
     }
   }
 }

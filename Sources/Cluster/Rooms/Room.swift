@@ -1,7 +1,7 @@
 import Logging
 import Metrics
 public import RoomCore
-public import Store
+import Store
 import Synchronization
 
 /// A loaded room: the only writer of its journal, and the only one who knows its state.
@@ -33,6 +33,10 @@ public actor Room<Encoder: RoomEncoder> {
   let steps: StepTracker<Logic>
 
   var sessions = SessionTable()
+  /// As of the current turn; nil in a healthy cluster.
+  private(set) var restrictions: Restrictions?
+  /// Clients that wait for the next check of their access to missed events; nil while no check runs.
+  var uncheckedCatchUps: [CatchUp<Logic>]?
   /// The current turn, which is empty while the room waits. Not a local variable, for the reason given at `takeTurn`.
   private var turn: Turn<Logic>
   private var machine: Machine
@@ -175,8 +179,7 @@ public actor Room<Encoder: RoomEncoder> {
       mailbox.putBack(letters)
       return false
     }
-    // An operator may have released it.
-    if machine.quarantinedCommand != nil { machine.quarantinedCommand = environment.quarantine.command(in: id) }
+    updateRestrictions()
     let (machineBefore, sessionsBefore) = (machine.checkpoint, sessions)
     turn.now = max(environment.time.now(), machine.clock)
     let undecided = decide(letters, on: &machine, in: &turn)
@@ -184,6 +187,17 @@ public actor Room<Encoder: RoomEncoder> {
     letters.removeLast(undecided.count)
     undo = Undo(letters: letters, machine: machineBefore, sessions: sessionsBefore)
     return true
+  }
+
+  /// Other rooms' crashes and operators change them at any time.
+  private func updateRestrictions() {
+    let current = environment.quarantine.restrictions(of: id)
+    if current == nil, restrictions == nil { return }
+    restrictions = current
+    machine.quarantinedCommand = current?.status?.command
+    machine.isPaused = nil
+    guard let current else { return }
+    machine.isPaused = { [tenant = tenantAtHand] operation in current.isPaused(.command, operation.step(of: tenant)) }
   }
 
   /// Repeats a turn that was not committed.
@@ -241,12 +255,16 @@ public actor Room<Encoder: RoomEncoder> {
   private func loadOrEnd(refusal: RefusalNotice) async -> Bool {
     do throws(StoreError) {
       try await environment.quarantine.refresh()
-      guard environment.quarantine.status(of: id) != .room else {
-        endInQuarantine()
+      guard !environment.quarantine.isSetAside(id) else {
+        // The stalls may end, so clients are to retry.
+        endInQuarantine(environment.quarantine.hasOnlyStalled(id) ? nil : .roomQuarantined)
         return false
       }
-      let stored = try await environment.store.load(id)
-      if let fault = adopt(stored) { end(because: fault, refusal: refusal) } else { return true }
+      switch adopt(try await environment.store.load(id)) {
+      case nil: return true
+      case .paused: endInQuarantine(.stepPaused)
+      case let fault?: end(because: fault, refusal: refusal)
+      }
     } catch {
       end(because: .store(error), refusal: refusal)
     }
@@ -258,19 +276,20 @@ public actor Room<Encoder: RoomEncoder> {
   private func adopt(_ stored: StoredRoom?) -> RoomFault? {
     environment.metrics.loads.increment()
     let capacity = environment.settings.dedupCapacity
-    steps.begin(.loading, in: id)
     defer { steps.end() }
     do throws(RoomFault) {
+      let restrictions = environment.quarantine.restrictions(of: id)
       machine =
         if let stored {
-          try Machine(room: id, stored: stored, windowCapacity: capacity)
+          try steps.load(id, from: stored, windowCapacity: capacity, restrictions: restrictions)
         } else {
           Machine(room: id, windowCapacity: capacity)
         }
+      if Logic.hasAccessCheck { sessions.accessLog = try AccessLog(of: stored?.snapshot) }
     } catch {
       return error
     }
-    machine.quarantinedCommand = environment.quarantine.command(in: id)
+    updateRestrictions()
     beginWatching(Logic.host(of: machine.state))
     armed = stored?.timer
     snapshotAt = stored?.snapshot?.sequence ?? .zero
@@ -285,18 +304,19 @@ public actor Room<Encoder: RoomEncoder> {
     end(.unavailable, refusal: refusal)
   }
 
-  /// Refuses all requests for good. Sessions that were open before are told to open again, and are refused then.
+  /// Refuses all requests. Sessions that were open before are told to open again, and are refused then.
+  ///
+  /// - Parameter notice: nil if clients are to retry.
   @inline(never)
-  private func endInQuarantine() {
+  private func endInQuarantine(_ notice: RefusalNotice?) {
     if undo != nil { putBackTurn() }
-    // The stalls may end, so clients are to retry.
-    if environment.quarantine.hasOnlyStalled(id) { return end(.unavailable) }
+    guard let notice else { return end(.unavailable) }
     for mail in mailbox.close() {
       switch mail {
       case .request(.open(let opening), let subscriber):
-        subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(opening.session, .refused(.roomQuarantined))]))
-      case .read(_, let answer): answer(.refused(.roomQuarantined))
-      case .ask(_, let answer): answer(.refused(.roomQuarantined))
+        subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(opening.session, .refused(notice))]))
+      case .read(_, let answer): answer(.refused(notice))
+      case .ask(_, let answer): answer(.refused(notice))
       case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
       }
     }
@@ -397,11 +417,11 @@ public actor Room<Encoder: RoomEncoder> {
     for (answer, reading) in turn.readings { answer(reading) }
     for (answer, reply) in turn.replies {
       // A reply to another process encodes the state.
-      steps.begin(.reading, in: id)
+      steps.begin(machine.step(.reading), in: id)
       answer(reply)
       steps.end()
     }
-    for catchUp in turn.catchUps { Task { await self.readHistory(for: catchUp) } }
+    for catchUp in turn.catchUps { begin(catchUp) }
     environment.metrics.events.increment(by: turn.records.count)
   }
 
@@ -414,47 +434,11 @@ public actor Room<Encoder: RoomEncoder> {
     }
   }
 
-  /// Reads missed events concurrently to `run()`, so that one client's long absence does not delay the others.
-  private func readHistory(for catchUp: CatchUp<Logic>) async {
-    var texts: [[UInt8]]?
-    do {
-      texts = try await history(for: catchUp)
-    } catch {
-      environment.logger.warning("history cannot be read", metadata: ["room": "\(id)", "reason": "\(error)"])
-    }
-    if let texts {
-      catchUp.subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(catchUp.session, .history(texts, isLast: true))]))
-    } else {
-      _ = mailbox.offer(.request(.resync(catchUp.session), from: catchUp.subscriber), now: environment.time.now())
-    }
-  }
-
-  private func history(for catchUp: CatchUp<Logic>) async throws -> [[UInt8]]? {
-    let rows = try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head)
-    guard let rows else { return nil }
-    steps.begin(.reading, in: id)
-    defer { steps.end() }
-    let encoder = environment.encoder.view(for: catchUp.participant)
-    var texts: [[UInt8]] = []
-    var expected = catchUp.since.next
-    for row in rows {
-      let records: [Recorded<Logic.Event>] = try JournalText.read(row.text, from: row.first)
-      for record in records where expected <= record.sequence && record.sequence <= catchUp.head {
-        guard record.sequence == expected else { return nil }
-        expected = expected.next
-        let text = encoder.announcement(of: record, state: catchUp.state, online: [], in: .delta)
-        if let text { texts.append(text) }
-      }
-    }
-    return expected == catchUp.head.next ? texts : nil
-  }
-
   /// The journal has changed unexpectedly, so all clients get the full state.
   private func tellEveryoneTheState() {
-    steps.begin(.reading, in: id)
-    closeRefusedSessions(on: machine, in: &turn)
-    for (session, entry) in sessions.entries where !closeIfRevoked(session, on: machine, in: &turn) {
-      turn.say(sync(for: session, in: entry.dialect, of: machine, in: &turn), to: entry.subscriber)
+    steps.begin(machine.step(.reading), in: id)
+    for session in sessions.numbers where !closeIfRevoked(session, on: machine, in: &turn) {
+      resync(session, on: machine, in: &turn)
     }
   }
 
@@ -468,16 +452,27 @@ public actor Room<Encoder: RoomEncoder> {
     return .set(due)
   }
 
-  /// Only true in the first turn: a later version of the rules may want a timer that the stored room does not have.
+  /// When the room is to be woken: for its rules' timer, or to tell them who is left if this node has gone by then.
+  func timerDue(of machine: Machine, at now: Timestamp) -> Timestamp? {
+    let due = Logic.timerDue(machine.state)
+    guard Logic.followsPresence, machine.head > .zero, !sessions.online.isEmpty || sessions.isPresenceChanged else {
+      return due
+    }
+    let timeout = now.advanced(by: environment.settings.presenceTimeout)
+    return min(due ?? timeout, timeout)
+  }
+
+  /// A turn without a commit may need a timer: the first, because a later version of the rules may want one that the
+  /// stored room does not have, and one in which somebody has joined.
   private func lacksTimer() -> Bool {
-    if isTimerChecked { return false }
+    if isTimerChecked, !Logic.followsPresence { return false }
     isTimerChecked = true
     return if machine.head > .zero, case .set = timerChange(to: turn.timerDue) { true } else { false }
   }
 
   /// - Returns: whether this node still owns the slot.
   private func keepTimer() async -> Bool {
-    let due = Logic.timerDue(machine.state)
+    let due = turn.timerDue
     guard due != armed else { return true }
     do throws(StoreError) {
       guard try await environment.store.setTimer(due, of: id, slot: slot, epoch: epoch) else { return false }
@@ -492,10 +487,11 @@ public actor Room<Encoder: RoomEncoder> {
 
   private func saveSnapshotIfDue() {
     let interval = Int64(environment.settings.snapshotInterval)
-    guard !isSavingSnapshot, machine.head.number - snapshotTriedAt.number >= interval else { return }
+    guard !isSavingSnapshot, machine.head.number - snapshotTriedAt.number >= interval, let snapshot = snapshot() else {
+      return
+    }
     isSavingSnapshot = true
     snapshotTriedAt = machine.head
-    let snapshot = snapshot()
     Task {
       await self.save(snapshot)
       self.isSavingSnapshot = false
@@ -531,15 +527,20 @@ public actor Room<Encoder: RoomEncoder> {
       dismissSessions(.moved)
     }
     let unsaved = machine.head.number - snapshotAt.number
-    if unsaved > (turn.isMove ? environment.settings.replayedAfterMove : 0) { await save(snapshot()) }
+    if unsaved > (turn.isMove ? environment.settings.replayedAfterMove : 0), let snapshot = snapshot() {
+      await save(snapshot)
+    }
     leave()
     return true
   }
 
-  private func snapshot() -> RoomSnapshot {
-    steps.begin(.snapshot, in: id)
+  /// - Returns: nil while snapshots are paused.
+  private func snapshot() -> RoomSnapshot? {
+    if isPaused(.snapshot, on: machine) { return nil }
+    steps.begin(machine.step(.snapshot), in: id)
     defer { steps.end() }
-    return RoomSnapshot(room: id, sequence: machine.head, text: machine.snapshot())
+    let text = machine.snapshot { [sessions, head = machine.head] in sessions.accessLog.writeFields(to: &$0, at: head) }
+    return RoomSnapshot(room: id, sequence: machine.head, text: text)
   }
 
   /// Ends the room because another node owns the slot.
@@ -584,18 +585,6 @@ public actor Room<Encoder: RoomEncoder> {
       case .ask(_, let answer): answer(.unavailable)
       case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
       }
-    }
-  }
-}
-
-public enum RoomFault: Error {
-  case store(StoreError)
-  case unreadable(String)
-
-  public var message: String {
-    switch self {
-    case .store(let error): error.message
-    case .unreadable(let reason): "the stored room cannot be read: \(reason)"
     }
   }
 }

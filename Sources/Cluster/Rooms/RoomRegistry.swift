@@ -69,7 +69,7 @@ public final class RoomRegistry<Encoder: RoomEncoder>: Sendable {
     self.settings = settings
     self.time = time
     self.lanes = lanes.map { ($0, StepTracker()) }
-    quarantine = Quarantine(store: crashes, time: time, logger: logger)
+    quarantine = Quarantine(store: crashes, build: settings.build, time: time, logger: logger)
     self.ownership = ownership
     self.witness = witness
     self.contexts = contexts

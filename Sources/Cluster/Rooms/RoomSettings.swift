@@ -41,6 +41,9 @@ public struct RoomSettings: Sendable {
   /// How long sessions may take to return after a move before the room announces who is connected. Longer: nobody is
   /// shown as offline because a gateway is slow. Shorter: the list is correct sooner.
   public var presenceAfterMove: Duration = .seconds(2)
+  /// For rules that follow presence: how long after a crash or restart they hear of clients that have not come back, if
+  /// nobody opens the room. Shorter: more writes, because a room with clients renews its timer this often.
+  public var presenceTimeout: Duration = .seconds(30)
   /// How long a host must be away before another participant may take over. Longer: a host can take a call or change
   /// networks. Shorter: the others wait less for one whose phone has died.
   public var hostAwayLimit: Duration = .seconds(120)
@@ -62,6 +65,9 @@ public struct RoomSettings: Sendable {
   /// How many searches follow each other at once while each finds ended rooms. More: keeps up with more orders. Fewer:
   /// spreads the deletions.
   public var looksPerCleaning = 30
+
+  /// Identifies the program's code. The circuit breaker only counts the crashes of this build.
+  public var build = ""
 
   public init() {}
 }

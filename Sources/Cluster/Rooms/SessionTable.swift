@@ -26,8 +26,9 @@ struct SessionTable {
   var isPresenceChanged = false
   /// Whether sessions have come from another owner, and were not announced.
   var hasUnannouncedSessions = false
-  /// The position at which the rules last checked all sessions.
-  var accessCheckedAt = SequenceNumber.zero
+  /// Whether the rules have refused somebody at an event, and their sessions have not been closed yet.
+  var hasLostAccess = false
+  var accessLog = AccessLog()
 
   var isEmpty: Bool { entries.isEmpty }
 
@@ -35,6 +36,9 @@ struct SessionTable {
   var numbers: [SessionNumber] {
     @inline(never) get { entries.keys.sorted { $0.number < $1.number } }
   }
+
+  /// Who is connected, with `anonymous` for clients without a name.
+  var viewers: Set<ParticipantID> { Set(entries.values.map { $0.participant ?? .anonymous }) }
 
   subscript(session: SessionNumber) -> Entry? { entries[session] }
 

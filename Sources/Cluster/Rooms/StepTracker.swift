@@ -4,33 +4,79 @@ import Synchronization
 
 /// Knows for which room, and why, a lane runs the rules. Another thread asks when the lane has crashed or hangs.
 final class StepTracker<Logic: RoomLogic>: Sendable {
-  private enum Step {
-    case mail(Mailbox<Logic>.Mail, RoomID)
-    case other(RoomCrash.Cause, RoomID)
+  private enum Work {
+    case operation(Mailbox<Logic>.Mail, RoomID, TenantID?)
+    case other(RoomStep, RoomID)
   }
 
-  private let state = Mutex<(count: UInt64, step: Step?)>((0, nil))
+  /// A part of the current step that is blamed instead of it. Indirect, because few steps have one.
+  private indirect enum Part {
+    case view(ParticipantID, RoomMachine<Logic>)
+    case replay(Logic.Event)
+  }
+
+  private struct State {
+    var count: UInt64 = 0
+    var work: Work?
+    var part: Part?
+    /// Whether `running` has seen this part before.
+    var isPartSeen = false
+  }
+
+  private let state = Mutex(State())
 
   /// Also ends the previous step. There must be no suspension until `end`.
-  func begin(_ cause: RoomCrash.Cause, in room: RoomID) { state.withLock { $0 = ($0.count &+ 1, .other(cause, room)) } }
+  func begin(_ step: RoomStep, in room: RoomID) { begin(.other(step, room)) }
 
-  func begin(handling mail: Mailbox<Logic>.Mail, in room: RoomID) {
-    state.withLock { $0 = ($0.count &+ 1, .mail(mail, room)) }
+  func begin(operation mail: Mailbox<Logic>.Mail, in room: RoomID, of tenant: TenantID?) {
+    begin(.operation(mail, room, tenant))
   }
 
-  func end() { state.withLock { $0.step = nil } }
+  private func begin(_ work: Work) { state.withLock { ($0.count, $0.work) = ($0.count &+ 1, work) } }
+
+  func end() { state.withLock { $0.work = nil } }
+
+  /// Runs rules that concern one participant's access or view.
+  func viewing<Value>(as participant: ParticipantID?, _ machine: RoomMachine<Logic>, _ body: () -> Value) -> Value {
+    run(.view(participant ?? .anonymous, machine), body)
+  }
+
+  func replaying(_ event: Logic.Event, _ body: () -> Void) { run(.replay(event), body) }
+
+  private func run<Value>(_ part: Part, _ body: () -> Value) -> Value {
+    state.withLock { ($0.part, $0.isPartSeen) = (part, false) }
+    defer { state.withLock { $0.part = nil } }
+    return body()
+  }
 
   var running: RunningStep? {
-    let (number, step) = state.withLock { $0 }
-    switch step {
+    let state = state.withLock { state in
+      defer { state.isPartSeen = true }
+      return state
+    }
+    let (room, operation): (RoomID, Operation<Logic.Command>?)
+    let whole: @Sendable () -> RoomStep
+    switch state.work {
     case nil: return nil
-    case .other(let cause, let room): return RunningStep(number: number, room: room, cause: cause) { nil }
-    case .mail(let mail, let room):
-      return RunningStep(number: number, room: room, cause: mail.crashCause) {
-        mail.operation.map {
-          RoomCrash.Command(operation: $0.id, fingerprint: $0.fingerprint, summary: $0.command.summary)
-        }
+    case .other(let step, let id): (room, operation, whole) = (id, nil, { step })
+    case .operation(let mail, let id, let tenant):
+      (room, operation) = (id, mail.operation)
+      whole = { mail.operation?.step(of: tenant) ?? RoomStep(.command) }
+    }
+    return RunningStep(number: state.count, room: room) { kind in
+      var step = whole()
+      // A step may be slow although each of its parts is fast.
+      switch kind == .trap || state.isPartSeen ? state.part : nil {
+      // If the view of a command's own sender crashes, then it is the command that has to be refused.
+      case .view(let viewer, let machine) where viewer != operation?.id.participant:
+        return (machine.step(viewedBy: viewer), nil)
+      case .replay(let event): step = RoomStep(.loading, type: Logic.typeName(of: event))
+      case .view, nil: break
       }
+      return (
+        step,
+        operation.map { RoomCrash.Command(operation: $0.id, fingerprint: $0.fingerprint, summary: $0.command.summary) }
+      )
     }
   }
 }
@@ -40,23 +86,39 @@ public struct RunningStep: Sendable {
   /// Differs from that of the lane's other steps.
   public let number: UInt64
   public let room: RoomID
-  public let cause: RoomCrash.Cause
-  /// A function, because most steps end before anybody needs their fingerprint.
-  fileprivate let command: @Sendable () -> RoomCrash.Command?
+  /// A function, because most steps end before anybody needs to know.
+  fileprivate let describe: @Sendable (RoomCrash.Kind) -> (step: RoomStep, command: RoomCrash.Command?)
 
-  public func crash(_ kind: RoomCrash.Kind, of node: NodeID, at time: Timestamp) -> RoomCrash {
-    RoomCrash(room: room, node: node, at: time, kind: kind, cause: cause, command: command())
+  public func crash(_ kind: RoomCrash.Kind, of node: NodeID, build: String, at time: Timestamp) -> RoomCrash {
+    let (step, command) = describe(kind)
+    return RoomCrash(room: room, node: node, at: time, kind: kind, step: step, command: command, build: build)
+  }
+}
+
+extension Operation {
+  func step(of tenant: TenantID?) -> RoomStep {
+    RoomStep(.command, type: command.typeName, participant: id.participant, tenant: tenant)
+  }
+}
+
+extension RoomMachine {
+  /// For the steps that have no sender of their own.
+  func step(_ cause: RoomStep.Cause) -> RoomStep {
+    RoomStep(cause, participant: lastSender, tenant: Logic.tenant(of: state))
+  }
+
+  func step(viewedBy participant: ParticipantID) -> RoomStep {
+    RoomStep(.view, participant: participant, isSpectator: isSpectator(participant), tenant: Logic.tenant(of: state))
   }
 }
 
 extension Mailbox.Mail {
-  fileprivate var crashCause: RoomCrash.Cause {
+  /// What the rules do for it, if it is no operation.
+  var cause: RoomStep.Cause {
     switch self {
-    case .request(.operation, _): .command
-    case .ask(let question, _): question.operation == nil ? .reading : .command
     case .timer: .timer
-    case .request(.open, _), .request(.close, _), .presence: .presence
-    case .request, .read, .passivate, .settings, .stop, .depose: .reading
+    case .request(.close, _), .presence: .presence
+    case .request, .ask, .read, .passivate, .settings, .stop, .depose: .reading
     }
   }
 

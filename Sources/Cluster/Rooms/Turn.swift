@@ -182,14 +182,3 @@ struct Turn<Logic: RoomLogic> {
     return items
   }
 }
-
-/// A client that resumes: the events after `since` up to `head` must be read for it.
-struct CatchUp<Logic: RoomLogic>: Sendable {
-  let session: SessionNumber
-  let participant: ParticipantID?
-  let subscriber: any RoomSubscriber
-  let since: SequenceNumber
-  let head: SequenceNumber
-  /// The state at `head`. For dialect `delta` only its constant fields are used.
-  let state: Logic.State
-}

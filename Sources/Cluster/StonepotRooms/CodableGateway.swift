@@ -31,7 +31,12 @@ struct CodableGateway: GatewayApplication, SessionDelegate {
     let span = session.beginSpan(type: party, parent: message.trace)
     session.submit(
       JSONCommand(type: message.type, data: message.data), by: sender, opId: message.opId, after: message.after,
-      span: span)
+      follows: message.follows, span: span)
+  }
+
+  /// With several commands in flight, a client could not tell which one was dropped.
+  func opId(of text: UnsafeRawBufferPointer) -> String? {
+    do { return try CommandMessage(text).opId } catch { return error.operation }
   }
 
   private func relay(_ message: CommandMessage, in session: RoomSession) throws(RefusalNotice) {

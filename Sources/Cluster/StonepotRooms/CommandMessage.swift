@@ -2,7 +2,8 @@ import JSONText
 import RoomCore
 import StonepotRules
 
-/// A client's message: `{type, data, participantId, opId, after, traceparent}`, or `{signal, data, participantId}`.
+/// A client's message: `{type, data, participantId, opId, after, follows, traceparent}`, or
+/// `{signal, data, participantId}`.
 struct CommandMessage {
   var type = ""
   /// Whether it is relayed to the room's clients, and not a command.
@@ -11,6 +12,7 @@ struct CommandMessage {
   var sender: ParticipantID?
   var opId: String?
   var after: SequenceNumber?
+  var follows: String?
   var trace: TraceParent?
 
   init(_ text: UnsafeRawBufferPointer) throws(RefusalNotice) {
@@ -35,6 +37,8 @@ struct CommandMessage {
       guard let number = field.integer, number >= 0 else { throw invalid("after must be an integer from 0") }
       after = SequenceNumber(number)
     }
+    // Earlier releases have ignored the field, so another kind of value is no error.
+    follows = fields["follows"]?.text.flatMap { $0.isName(maxBytes: OperationID.maxBytes) ? $0 : nil }
     isSignal = fields["type"] == nil && fields["signal"] != nil
     let key = isSignal ? "signal" : "type"
     guard let type = fields[key]?.text else { throw invalid("\(key) must be a string") }

@@ -8,6 +8,8 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
   package let history: String
   /// Whose view is encoded, if the room has views.
   private var viewer: ParticipantID?
+  /// Whether dialect `delta` gets the view, and the state in which its clients last got it.
+  private var addedView: (isAdded: Bool, previous: Rules?) = (false, nil)
 
   package init(history: String) { self.history = history }
 
@@ -17,6 +19,12 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
   package func view(for participant: ParticipantID?) -> Self {
     var encoder = self
     encoder.viewer = participant
+    return encoder
+  }
+
+  package func addingView(changedSince previous: Logic.State?) -> Self {
+    var encoder = self
+    encoder.addedView = (Self.hasViews, previous?.room)
     return encoder
   }
 
@@ -31,7 +39,13 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
       failure = "this event cannot be encoded: \(error)"
     }
     do {
-      if dialect == .full { stateJSON = try viewJSON(of: state.room) ?? RoomJSON.encode(state.room) }
+      if dialect == .full {
+        stateJSON = try viewJSON(of: state.room) ?? RoomJSON.encode(state.room)
+      } else if addedView.isAdded {
+        stateJSON = try viewJSON(of: state.room)
+        // A previous view that could not be encoded has not reached the client.
+        if let previous = addedView.previous, stateJSON == (try? viewJSON(of: previous)) { stateJSON = nil }
+      }
     } catch {
       // Only the state after a command's last event has been checked.
       failure = "the state after this event cannot be encoded: \(error)"
@@ -72,14 +86,14 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
 
   /// Nil if the room has no views.
   private func viewJSON(of room: Rules) throws -> [UInt8]? {
-    try (room as? any RoomWithViews).map { try RoomJSON.encode($0.view(for: viewer?.value ?? "")) }
+    try (room as? any RoomWithViews).map { try RoomJSON.encode($0.view(for: viewer?.nameForRules ?? "")) }
   }
 
   /// Nil if nothing has changed, or the event is hidden.
   private func json(of event: Logic.Event) throws -> [UInt8]? {
     guard let change = event.change else { return nil }
     guard let rules = Rules.self as? any RoomWithViews.Type else { return change.json }
-    return try rules.json(of: change.value, for: viewer?.value ?? "")
+    return try rules.json(of: change.value, for: viewer?.nameForRules ?? "")
   }
 
   package func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? {

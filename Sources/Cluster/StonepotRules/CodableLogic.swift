@@ -66,7 +66,7 @@ package enum CodableLogic<Rules: Room>: RoomLogic {
       try state.room.checkAccess(context: context)
       events = try state.room.decide(decoded, context: context)
     } catch {
-      throw RefusalNotice(thrownByRules: error)
+      throw refusal(thrownByRules: error, at: moment)
     }
     return try encode(events, after: state, maxBytes: RoomJSON.maxBytes, at: moment)
   }
@@ -112,6 +112,7 @@ package enum CodableLogic<Rules: Room>: RoomLogic {
     event.change.map { Rules.isSentToWebhook($0.value) } ?? false
   }
 
+  package static func typeName(of event: Event) -> String { event.change.map { RoomJSON.caseName(in: $0.json) } ?? "" }
   package static func hasEnded(_ state: State) -> Bool { state.room.hasEnded }
   package static func changesNothing(_ event: Event) -> Bool { event.change == nil }
   /// Whoever is connected takes part.

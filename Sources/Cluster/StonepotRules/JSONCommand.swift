@@ -18,6 +18,7 @@ package struct JSONCommand: PeerCommand {
   package var sizeBytes: Int { 128 + bytes.count }
 
   package var summary: String { String(decoding: bytes.prefix(1024), as: UTF8.self) }
+  package var typeName: String { RoomJSON.caseName(in: bytes) }
 
   func decode<Command: Decodable>(as _: Command.Type) throws(JSONError) -> Command {
     try JSONReader.read(bytes) { reader throws(JSONError) in try Self.checkNumbers(&reader) }

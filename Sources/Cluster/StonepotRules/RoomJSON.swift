@@ -40,6 +40,12 @@ package enum RoomJSON {
     try JSONReader.read(Array(open) + text + close) { reader throws(JSONError) in try reader.skip() }
   }
 
+  /// The key under which `Codable` has written an enum's case; empty for a value that is no object.
+  static func caseName(in text: [UInt8]) -> String {
+    guard text.starts(with: "{\"".utf8) else { return "" }
+    return String(decoding: text.dropFirst(2).prefix { $0 != UInt8(ascii: "\"") }, as: UTF8.self)
+  }
+
   /// The texts of an object's fields. Other values have none.
   package static func fields(of text: [UInt8]) throws(JSONError) -> [String: [UInt8]] {
     guard text.first == UInt8(ascii: "{") else { return [:] }

@@ -76,8 +76,7 @@ public final class RoomTester<Rules: Room> {
 
   /// What a participant gets instead of the state, if `checkAccess` admits them.
   public func view(for participant: String) throws -> Rules.View where Rules: RoomWithViews {
-    _ = try admitted(participant)
-    let view = state.view(for: participant)
+    let view = try state.view(for: admitted(participant)?.nameForRules ?? "")
     _ = try RoomJSON.encode(view)
     return view
   }
@@ -138,7 +137,7 @@ public final class RoomTester<Rules: Room> {
       guard let event = record.event.change?.value else { continue }
       events.append(event)
       for id in connected where refusal(of: id) == nil {
-        if let shown = Self.view(of: event, for: id?.value ?? "") { received[id, default: []].append(shown) }
+        if let shown = Self.view(of: event, for: id?.nameForRules ?? "") { received[id, default: []].append(shown) }
       }
     }
     let before = online

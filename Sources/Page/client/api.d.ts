@@ -358,16 +358,30 @@ export type OperatorEvent = {
 
 export type QuarantinedRoom = {
   "room": string;
-  /** `suspected`: one crash, which has no effect. `command`: one command is refused. `room`: it is set aside. */
-  "status": "suspected" | "command" | "room";
+  /** `suspected`: nothing is refused yet. `command`: one command is refused. `view`: some participants are. `room`: it is set aside. */
+  "status": "suspected" | "command" | "view" | "room";
   /** Of the last crash. */
   "cause": CrashCause;
   "crashCount": number;
   "lastCrashAt": Time;
 };
 
+export type PausedStep = {
+  /** A cause, and the type of its command or event if it has one: `command:addItem`. */
+  "step": string;
+  /** For whom it is paused. */
+  "scope": "participant" | "spectators" | "tenant" | "everybody";
+  "participantId"?: string;
+  "tenantId"?: string;
+  /** Only nodes of this build of the program pause it. */
+  "build": string;
+  /** In how many rooms it has crashed. */
+  "roomCount": number;
+  "lastCrashAt": Time;
+};
+
 /** What the room was doing. */
-export type CrashCause = "command" | "timer" | "loading" | "presence" | "reading" | "snapshot";
+export type CrashCause = "command" | "timer" | "loading" | "presence" | "reading" | "snapshot" | "view";
 
 export type RoomCrash = {
   "room": string;
@@ -377,7 +391,15 @@ export type RoomCrash = {
   /** A fatal error; a step that has exceeded `--turn-timeout`; or a slow one that may still end. */
   "kind": "trap" | "timeout" | "stall";
   "cause": CrashCause;
+  /** Of the command, or of the event that was replayed. */
+  "type"?: string;
+  /** The command's sender, or whose view it was. Otherwise the room's last sender. */
   "participantId"?: string;
+  /** Whether the view's participant had sent no command. */
+  "isSpectator"?: boolean;
+  "tenantId"?: string;
+  /** The build whose circuit breaker counts this crash. */
+  "build"?: string;
   "opId"?: string;
   /** The same for equal commands, whatever their ids and senders are. */
   "fingerprint"?: string;
@@ -4733,12 +4755,13 @@ export type ServerRoutes = {
       "events": OperatorEvent[];
     };
   };
-  /** List the rooms that have crashed nodes */
+  /** List the rooms that have crashed nodes, and the paused steps */
   "GET /v1/cluster/quarantine": {
     request: {};
     response: {
       "rooms": QuarantinedRoom[];
       "total": number;
+      "pausedSteps": PausedStep[];
     };
   };
   /** Read a room's crashes and its stored data */
@@ -4771,6 +4794,15 @@ export type ServerRoutes = {
     request: {
       path: {
         "room": string;
+      };
+    };
+    response: undefined;
+  };
+  /** Resume a step that the circuit breaker has paused */
+  "POST /v1/cluster/paused-steps/{step}/release": {
+    request: {
+      path: {
+        "step": string;
       };
     };
     response: undefined;

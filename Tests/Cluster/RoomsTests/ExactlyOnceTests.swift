@@ -8,6 +8,25 @@ private let ward = room("ward")
 
 @Suite("Exactly once", .guarded)
 struct ExactlyOnceTests {
+  @Test("An operation that follows another is only decided when that one has been applied")
+  func follows() async throws {
+    try await withHouse { house async throws in
+      let ann = await house.connect(room("pipeline"))
+      house.store.plan(.answer(.failed(.unavailable("on purpose"))))
+      #expect(await ann.ask(.add(1), "a") == "retry a store_unavailable")
+      ann.send(.add(2), "b", follows: "a")
+      ann.send(.add(1), "a")
+      ann.send(.add(2), "b", follows: "a")
+      ann.send(.add(5000), "c", follows: "b")
+      ann.send(.add(3), "d", follows: "c")
+      await house.until { !ann.answers(to: "d").isEmpty }
+      #expect(
+        ["b", "c", "d"].flatMap(ann.answers) == [
+          "retry b out_of_order", "ack b 2", "no c tooMuch", "retry d out_of_order",
+        ])
+    }
+  }
+
   @Test("A retry gets the first answer, on any session, after the room left memory, and after a restart")
   func retries() async throws {
     try await withHouse { house in

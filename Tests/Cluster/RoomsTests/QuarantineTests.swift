@@ -13,31 +13,51 @@ private func crash(
   let fingerprint = command.map { Operation(id: id, after: nil, command: $0).fingerprint }
   return RoomCrash(
     room: ward, node: NodeID(node), at: Timestamp(millis: second * 1000), kind: kind,
-    cause: command == nil ? .timer : .command,
+    step: RoomStep(command == nil ? .timer : .command),
     command: fingerprint.map { RoomCrash.Command(operation: id, fingerprint: $0, summary: "add") })
+}
+
+private func crash(viewOf name: String, isSpectator: Bool = false) -> RoomCrash {
+  RoomCrash(
+    room: ward, node: NodeID("n"), at: Timestamp(millis: 0), kind: .trap,
+    step: RoomStep(.view, participant: ParticipantID(name), isSpectator: isSpectator))
 }
 
 @Suite("Quarantine", .guarded)
 struct QuarantineTests {
-  @Test("Two crashes by one command quarantine the command, and any other two the room")
+  @Test("Two crashes by one command quarantine the command, in views their participants, and any other two the room")
   func status() throws {
     let seven = try #require(crash("a", .add(7)).command?.fingerprint)
-    let cases: [([RoomCrash], QuarantineStatus?)] = [
+    let (fan, other) = (crash(viewOf: "fan", isSpectator: true), crash(viewOf: "other", isSpectator: true))
+    let cases: [([RoomCrash], String?)] = [
       ([], nil),
-      ([crash("a", .add(7))], .suspected),
-      ([crash("a", .add(7)), crash("b", .add(7), kind: .timeout)], .command(seven)),
-      ([crash("a", .add(7)), crash("b", .add(7)), crash("c", .add(7))], .command(seven)),
-      ([crash("a", .add(7)), crash("b", .add(7)), crash("c", .add(8))], .room),
-      ([crash("a", .add(7)), crash("b")], .room),
-      ([crash("a"), crash("b")], .room),
-      ([crash("a", kind: .stall, atSecond: 41), crash("b", kind: .stall, atSecond: 99)], .room),
-      ([crash("a", kind: .stall, atSecond: 40), crash("b", kind: .stall, atSecond: 99)], .suspected),
+      ([crash("a", .add(7))], ""),
+      ([crash("a", .add(7)), crash("b", .add(7), kind: .timeout)], "\(seven)"),
+      ([crash("a", .add(7)), crash("b", .add(7)), crash("c", .add(7))], "\(seven)"),
+      ([crash("a", .add(7)), crash("b", .add(7)), crash("c", .add(8))], "room"),
+      ([crash("a", .add(7)), crash("b")], "room"),
+      ([crash("a"), crash("b")], "room"),
+      ([crash("a", kind: .stall, atSecond: 41), crash("b", kind: .stall, atSecond: 99)], "room"),
+      ([crash("a", kind: .stall, atSecond: 40), crash("b", kind: .stall, atSecond: 99)], ""),
       ([crash("a", kind: .stall), crash("b", kind: .stall)], nil),
-      ([crash("a", kind: .stall), crash("b", kind: .stall), crash("c", kind: .stall)], .room),
+      ([crash("a", kind: .stall), crash("b", kind: .stall), crash("c", kind: .stall)], "room"),
       ([crash("a", kind: .stall, atSecond: -600), crash("b", kind: .stall), crash("c", kind: .stall)], nil),
+      ([fan, crash("a")], ""),
+      ([fan, fan], "fan"),
+      ([fan, fan, other], "spectators fan other"),
+      ([fan, fan, crash("a", .add(7)), crash("b", .add(7))], "\(seven) fan"),
+      ([fan, crash(viewOf: "ann"), crash(viewOf: "ben")], "ann ben fan"),
+      (["ann", "ben", "chen"].map { crash(viewOf: $0) }, "room ann ben chen"),
     ]
     for (crashes, expected) in cases {
-      #expect(QuarantineStatus(crashes, now: Timestamp(millis: 100_000)) == expected, "\(crashes)")
+      let refused = QuarantineStatus(crashes, now: Timestamp(millis: 100_000)).map { status in
+        [
+          status.isSetAside ? "room" : nil, status.command.map(String.init),
+          status.refusesSpectators ? "spectators" : nil,
+        ]
+        .compactMap(\.self) + status.viewers.map(\.value).sorted()
+      }
+      #expect(refused?.joined(separator: " ") == expected, "\(crashes)")
     }
   }
 
@@ -96,7 +116,7 @@ struct QuarantineTests {
     try await withHouse { house async throws in
       #expect(await house.connect(room("other")).ask(.end, "end") == "ack end 1")
       try await house.crashes.save(
-        RoomCrash(room: ward, node: NodeID("a"), at: house.time.now(), kind: .trap, cause: .loading, command: nil))
+        RoomCrash(room: ward, node: NodeID("a"), at: house.time.now(), kind: .trap, step: RoomStep(.loading)))
       try await house.restart()
       house.time.advance(by: .seconds(100 * 86400))
       await house.registry.deleteEndedRooms()

@@ -110,7 +110,10 @@ struct Table: RoomWithViews {
     }
   }
 
-  func view(for participant: String) -> View { View(seats: seats, secret: secrets[participant]) }
+  func view(for participant: String) -> View {
+    precondition(!participant.hasPrefix("spectator"), "the view traps")
+    return View(seats: seats, secret: secrets[participant])
+  }
 
   static func view(of event: Event, for participant: String) -> Event? {
     if case .kept(let by, _) = event, by != participant { nil } else { event }

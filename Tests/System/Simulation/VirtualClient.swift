@@ -143,7 +143,8 @@ final class VirtualClient: @unchecked Sendable {
 
   private func live() {
     scheduler.after(Int64(60_000_000 + chance.below(400_000_000))) { [self] in
-      guard !cluster.isFinishing || awaitsQuarantine else { return }
+      guard cluster.hasFaultyRooms && poisonsFrom != nil ? awaitsQuarantine : !cluster.isFinishing || awaitsQuarantine
+      else { return }
       if socket != nil, pending.count < Self.window { operate() }
       live()
     }
@@ -270,17 +271,20 @@ final class VirtualClient: @unchecked Sendable {
       if !positions.isEmpty { cluster.violate(.safety, "\(name) is said not to be applied and is at \(positions)") }
     }
     if message.isRetryable {
-      scheduler.after(Int64(200_000_000 + chance.below(300_000_000))) { [self] in
-        if socket != nil, pending.contains(where: { $0.name == name }) { resend(operation) }
+      scheduler.after(Int64(200_000_000 + chance.below(300_000_000))) { [self, connection = socket?.number] in
+        // A later connection has sent it already, and the room could refuse one copy and apply the other.
+        if socket?.number == connection, pending.contains(where: { $0.name == name }) { resend(operation) }
       }
       return
     }
     pending.removeAll { $0.name == name }
     refused.insert(name)
-    if message.code == "command_quarantined", operation.data.contains(TrappingRooms.poison) {
+    if ["command_quarantined", "step_paused"].contains(message.code), operation.data.contains(TrappingRooms.poison) {
       hasMetQuarantine = true
       return
     }
+    // If one sender has caused all crashes, nobody else may notice the circuit breaker.
+    if message.code == "step_paused", cluster.hasFaultyRooms, !cluster.hasOnePoisoner { return }
     if !["item_not_found", "not_joined", "limit_exceeded"].contains(message.code ?? "") {
       cluster.violate(.safety, "\(name) is refused: \(message.code ?? "")")
     }

@@ -35,6 +35,9 @@ final class VirtualCluster: @unchecked Sendable {
   var hasFirewall: Bool { seed % 12 == 5 }
   /// Whether a client sends a dish that traps its node, again and again.
   var hasPoison: Bool { seed % 5 == 1 }
+  /// Whether that dish is sent in a hundred rooms, and whether one participant does it.
+  var hasFaultyRooms: Bool { seed % 5 == 4 && !hasLostCommits }
+  var hasOnePoisoner: Bool { seed % 10 == 4 }
   /// The epoch of the poisoned room's slot when its second crash was saved. No later owner may crash.
   private var quarantinedAt: Epoch?
   let roomNames: [RoomID]
@@ -106,6 +109,7 @@ final class VirtualCluster: @unchecked Sendable {
     store.featureLevel = .rollback
     scheduler.after(Int64(chance.below(16)) * Self.second) { self.store.featureLevel = .current }
     if hasPoison { clients[0].poisonsFrom = scheduler.now + Int64(4 + workload.below(13)) * Self.second }
+    if hasFaultyRooms { startPoisoners() }
     let end = scheduler.now + 16 * Self.second
     scheduler.after(2 * Self.second) {
       self.backup = self.store.copy()
@@ -140,6 +144,19 @@ final class VirtualCluster: @unchecked Sendable {
       }
     }
     for client in clients { scheduler.after(scheduler.random(0...2 * Self.second)) { client.start() } }
+  }
+
+  private func startPoisoners() {
+    for number in 0..<100 {
+      guard let room = RoomID("faulty-\(seed)-\(number)") else {
+        preconditionFailure("a room's name is not well-formed")
+      }
+      let client = VirtualClient(
+        "client-poisoner-\(hasOnePoisoner ? 0 : number)", .persistent, in: room, seed: workload.next(), self)
+      client.poisonsFrom = 0
+      clients.append(client)
+      scheduler.after(scheduler.random(4 * Self.second...16 * Self.second)) { client.start() }
+    }
   }
 
   /// Stops early when a guarantee is broken.
@@ -256,7 +273,9 @@ final class VirtualCluster: @unchecked Sendable {
   /// A room's rules trap. The crash is saved if the node reaches the store, and a supervisor starts it again.
   func trap(in life: Life) {
     guard let node = nodes.first(where: { $0.life === life }) else { return }
-    guard let report = node.crash, report.cause == .command, report.room == clients[0].room else {
+    guard let report = node.crash, report.cause == .command,
+      clients.contains(where: { $0.poisonsFrom != nil && $0.room == report.room })
+    else {
       return violate(.safety, "\(life.name) does not know what has crashed it")
     }
     let slot = store.slots[Slot(of: report.room).number]
@@ -264,7 +283,8 @@ final class VirtualCluster: @unchecked Sendable {
       violate(.safety, "\(life.name) crashes in \(report.room), which had crashed two nodes before its claim")
     }
     if !store.weather.unreachable.union(store.weather.silenced).contains(life.name) { store.crashes.append(report) }
-    if store.crashes.count == 2 { quarantinedAt = quarantinedAt ?? slot.epoch }
+    if hasPoison, store.crashes.count == 2 { quarantinedAt = quarantinedAt ?? slot.epoch }
+    if hasFaultyRooms, store.crashes.count > 8 { violate(.safety, "one bug has crashed \(store.crashes.count) nodes") }
     crash(node)
     scheduler.after(Self.second) { self.start(life.name, weight: 100) }
   }

@@ -68,7 +68,7 @@ final class VirtualProcess: @unchecked Sendable {
         store: client, encoder: encoder, settings: cluster.rooms, time: time,
         lanes: [lane], ownership: SlotOwnership(),
         witness: cluster.mutant == .alwaysFresh ? SoleOwner() as any OwnershipWitness : storeWitness,
-        crashes: cluster.hasPoison ? client : nil, logger: logger,
+        crashes: cluster.hasPoison || cluster.hasFaultyRooms ? client : nil, logger: logger,
         contexts: TenantContexts { tenant })
       self.registry = registry
       local = LocalNode(TrappingRooms(registry: registry))
@@ -132,7 +132,7 @@ final class VirtualProcess: @unchecked Sendable {
 
   /// What a crash reporter would save now.
   var crash: RoomCrash? {
-    registry?.runningStep(onLane: 0)?.crash(.trap, of: node, at: Timestamp(millis: life.wallMillis))
+    registry?.runningStep(onLane: 0)?.crash(.trap, of: node, build: "", at: Timestamp(millis: life.wallMillis))
   }
 
   var routes: [SlotRecord] { agent.state.withLock { $0.swim.ownership.records } }

@@ -140,7 +140,7 @@ errors:
     codes:
       [order_locked, order_finalized, order_cancelled, order_expired, empty_order, nothing_to_undo, host_present,
       contact_missing, below_minimum, restaurant_closed, orders_paused, dish_unavailable, limit_exceeded,
-      operation_conflict, operation_expired, too_much, unstorable, command_quarantined, room_quarantined]
+      operation_conflict, operation_expired, too_much, unstorable, command_quarantined, room_quarantined, step_paused]
     description: The order does not allow this now.
   InvalidOperation:
     status: 422

@@ -25,6 +25,9 @@ void stonepot_close_sockets(void);
 /// Lets the crashed thread go on to end the process.
 void stonepot_finish_crash(void);
 
+/// Points to the hash of the program's code that the linker has added, and returns its length; 0 if there is none.
+int stonepot_build_id(const unsigned char **bytes);
+
 /// Queues standard output and standard error until the process ends. Returns 0 or an error number.
 int stonepot_queue_output(const char *label);
 

@@ -68,7 +68,7 @@ package struct CommandRoute: Sendable {
       case "invalid_json", "invalid_message": 400
       case "identity_mismatch": 403
       case "operation_conflict", "operation_expired": 409
-      case "room_quarantined", "command_quarantined": 423
+      case _ where RefusalNotice.quarantineCodes.contains(notice.code): 423
       default: 422
       }
     var response = Problem(status: status, notice).response

@@ -23,7 +23,7 @@ package struct Problem: Error, Sendable, Equatable {
 
   /// The room's rules keep the client out, or the room is quarantined.
   package init(refusedByRoom notice: RefusalNotice) {
-    self.init(status: notice.code == RefusalNotice.roomQuarantined.code ? 423 : 403, notice)
+    self.init(status: RefusalNotice.quarantineCodes.contains(notice.code) ? 423 : 403, notice)
   }
 
   package init(_ refusal: TokenRefusal) {

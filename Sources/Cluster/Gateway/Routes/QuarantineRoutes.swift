@@ -6,7 +6,7 @@ import RoomCore
 import Rooms
 import Store
 
-/// Rooms that have crashed nodes. These routes only use the store, which the nodes poll, and never run a room's rules.
+/// Rooms and steps that have crashed nodes. These routes only use the store, which the nodes poll, and never run a room's rules.
 ///
 /// Reading needs the admin token, too, because it shows clients' commands.
 struct QuarantineRoutes: Sendable {
@@ -29,6 +29,9 @@ struct QuarantineRoutes: Sendable {
     }
     router.delete("v1/cluster/quarantine/{room}") { request, context in
       try await withStore(request) { try await delete(find(context, in: $0), in: $0) }
+    }
+    router.post("v1/cluster/paused-steps/{step}/release") { request, context in
+      try await withStore(request) { try await release(step: context.parameter("step") ?? "", in: $0) }
     }
   }
 
@@ -56,12 +59,14 @@ struct QuarantineRoutes: Sendable {
   }
 
   private func list(in store: Storage) async throws -> Response {
-    let rooms = Dictionary(grouping: try await store.crashes(), by: \.room).values
+    let crashes = try await store.crashes()
+    let rooms = Dictionary(grouping: crashes, by: \.room).values
       .compactMap { CrashedRoom($0, now: hub.time.now()) }.sorted { $0.room < $1.room }
     return Response(
       json: JSONWriter.object { writer in
         writer.objects("rooms", Array(rooms.prefix(Self.maxRooms))) { $1.writeFields(to: &$0) }
         writer.field("total", rooms.count)
+        writer.objects("pausedSteps", PausedStep.all(after: crashes, now: hub.time.now())) { $1.writeFields(to: &$0) }
       })
   }
 
@@ -92,11 +97,24 @@ struct QuarantineRoutes: Sendable {
     return Response(status: .noContent)
   }
 
+  /// The rooms keep their crashes, so that those that are known to be broken do not pause the step again.
+  private func release(step name: String, in store: Storage) async throws -> Response {
+    let pauses = PausedStep.all(after: try await store.crashes(), now: hub.time.now()).filter { $0.name == name }
+    guard !pauses.isEmpty else { throw Problem(status: 404, code: "not_paused", title: "No such step is paused") }
+    for var crash in pauses.flatMap(\.crashes) {
+      crash.build = nil
+      try await store.save(crash)
+    }
+    hub.logger.notice("an operator has released a paused step", metadata: ["step": "\(name)"])
+    return Response(status: .noContent)
+  }
+
   /// The data goes BEFORE the crashes, so that no node loads it in between.
   private func delete(_ crashed: CrashedRoom, in store: Storage) async throws -> Response {
     let (room, slot) = (crashed.room, Slot(of: crashed.room))
-    guard crashed.status == .room else {
-      let state = crashed.status == .suspected ? "has crashed only one node" : "only has a command refused"
+    guard crashed.status.isSetAside else {
+      let refused = crashed.status.command == nil ? "only has views refused" : "only has a command refused"
+      let state = crashed.status.isOnlySuspected ? "is only suspected" : refused
       throw Problem(
         status: 409, code: "room_in_use", title: "Only a room that is set aside can be deleted",
         detail: "\(room) \(state), and is still served")
@@ -125,9 +143,22 @@ private struct CrashedRoom {
 
   func writeFields(to writer: inout JSONWriter) {
     writer.field("room", room.name)
-    writer.field("status", status == .room ? "room" : status == .suspected ? "suspected" : "command")
+    let refused = status.isSetAside ? "room" : status.command == nil ? "view" : "command"
+    writer.field("status", status.isOnlySuspected ? "suspected" : refused)
     writer.field("cause", last.cause.rawValue)
     writer.field("crashCount", crashes.count)
     writer.field("lastCrashAt", last.at.millis)
+  }
+}
+
+extension PausedStep {
+  fileprivate func writeFields(to writer: inout JSONWriter) {
+    writer.field("step", name)
+    writer.field("scope", scope.name)
+    if case .participant(let participant) = scope { writer.field("participantId", participant) }
+    if case .tenant(let tenant) = scope { writer.field("tenantId", tenant) }
+    writer.field("build", build)
+    writer.field("roomCount", Set(crashes.map(\.room)).count)
+    writer.field("lastCrashAt", crashes.last?.at)
   }
 }

@@ -94,7 +94,7 @@ package final class RoomSession: WebSocketApplication {
   package func received(_ opcode: Opcode, _ message: UnsafeRawBufferPointer, at now: NIODeadline) {
     hub.metrics.messagesReceived.increment()
     guard bucket.take(now: now.uptimeNanoseconds) else {
-      return strike()
+      return strike(opId: delegate.opId(of: message))
     }
     if let usage, !usage.takeMessage(now: now) {
       hub.metrics.limitedTenantMessages.increment()
@@ -158,15 +158,19 @@ package final class RoomSession: WebSocketApplication {
   /// - Parameters:
   ///   - opId: nil if the client has given none.
   ///   - after: the last position that the client had seen when it first sent this, if it says so.
+  ///   - follows: the `opId` of an operation that this one must not overtake.
   package func submit(
-    _ command: any PeerCommand, by sender: ParticipantID, opId: String?, after: SequenceNumber?, span: TraceSpan?
+    _ command: any PeerCommand, by sender: ParticipantID, opId: String?, after: SequenceNumber?,
+    follows: String? = nil, span: TraceSpan?
   ) {
     if operationCount == 0 { firstSender = sender }
     operationCount += 1
     let id = OperationID(participant: sender, value: opId ?? hub.operationName(operationCount, of: number))
     // An id that was created here just now is new, so the operation cannot be too old.
     let after = after ?? (opId == nil ? nil : feed.seen)
-    submit(Operation(id: id, after: after, command: .value(command), trace: span?.asParent), named: opId, span: span)
+    submit(
+      Operation(id: id, after: after, command: .value(command), follows: follows, trace: span?.asParent), named: opId,
+      span: span)
   }
 
   /// Sends a message to everybody in the room without storing it.
@@ -185,7 +189,8 @@ package final class RoomSession: WebSocketApplication {
       // When the operation is sent again, the room may have forgotten it. Then the position before the first attempt
       // matters.
       let copy = Operation(
-        id: operation.id, after: operation.after ?? feed.seen, command: operation.command, trace: operation.trace)
+        id: operation.id, after: operation.after ?? feed.seen, command: operation.command, follows: operation.follows,
+        trace: operation.trace)
       guard unsettled.append(copy, named: opId, span: span) else { return refuseAsOverloaded(opId, span) }
     }
     if send(.operation(operation, session: number, opId: opId)) == .full {
@@ -209,7 +214,7 @@ package final class RoomSession: WebSocketApplication {
   }
 
   /// Counts a message over the rate limit. The client first gets errors and is then disconnected.
-  private func strike() {
+  private func strike(opId: String?) {
     strikes += 1
     hub.metrics.rateLimited.increment()
     if strikes > hub.settings.rateStrikes {
@@ -218,7 +223,7 @@ package final class RoomSession: WebSocketApplication {
       refuse(
         RefusalNotice(
           code: "rate_limited", message: "at most \(hub.settings.messagesPerSecond) messages a second",
-          isRetryable: true))
+          isRetryable: true, operation: opId))
     }
   }
 

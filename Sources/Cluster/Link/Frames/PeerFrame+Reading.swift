@@ -56,6 +56,7 @@ extension PeerFrame {
       let opId = try reader.optionalName()
       var operation = try Operation<AnyCommand>(from: &reader)
       operation.trace = reader.trace()
+      operation.follows = reader.trailingName()
       return .request(room: room, .operation(operation, session: session, opId: opId), ordinal: ordinal)
     case .relay:
       let room = try reader.room()

@@ -298,7 +298,9 @@ extension RoomRequest<AnyCommand> {
       writer.write(ordinal)
       writer.write(name: opId, &bounds)
       operation.write(to: &writer, &bounds)
-      writer.write(last: operation.trace)
+      guard operation.follows != nil else { return writer.write(last: operation.trace) }
+      writer.write(name: operation.trace?.text, &bounds)
+      writer.write(name: operation.follows, &bounds)
     case .relay(let text, let participant, _):
       begin(.relay)
       writer.write(name: participant.value, &bounds)

@@ -24,6 +24,7 @@ final class CrashReporter: Sendable {
   private struct Lane {
     let loop: any EventLoop
     let thread: pthread_t
+    let activity: ThreadActivity
   }
 
   /// How long a crashing process waits for the store.
@@ -51,11 +52,11 @@ final class CrashReporter: Sendable {
   ) async throws -> CrashReporter {
     var lanes: [Lane] = []
     for (index, loop) in group.makeIterator().enumerated() {
-      let thread = loop.submit {
+      let lane = loop.submit {
         stonepot_register_lane(Int32(index))
-        return pthread_self()
+        return Lane(loop: loop, thread: pthread_self(), activity: ThreadActivity())
       }
-      lanes.append(Lane(loop: loop, thread: try await thread.get()))
+      lanes.append(try await lane.get())
     }
     stonepot_set_crash_report_timeout(Int32(reportTimeoutSeconds))
     let reporter = CrashReporter(lanes: lanes, node: node, sharedFile: sharedFile, logger: logger)
@@ -72,10 +73,12 @@ final class CrashReporter: Sendable {
   private func run() {
     var kind = RoomCrash.Kind.trap
     var detectors = lanes.map { _ in node?.turnTimeoutSeconds.map(StallDetector.init) }
+    var activities = lanes.map(\.activity)
     while true {
-      let lane = Int(stonepot_wait_for_crash(Int32(1000 / StallDetector.checksPerSecond)))
+      let lane = Int(stonepot_wait_for_crash(Int32(StallDetector.interval.clampedMillis)))
       guard lane == STONEPOT_NO_CRASH else { return report(kind, onLane: lane) }
-      for index in lanes.indices where kind == .trap && hasTimedOut(lane: index, &detectors[index]) {
+      for index in lanes.indices where kind == .trap && hasTimedOut(lane: index, &detectors[index], &activities[index])
+      {
         kind = .timeout
         // On that thread, so that the backtrace shows where it hangs.
         pthread_kill(lanes[index].thread, SIGABRT)
@@ -83,16 +86,18 @@ final class CrashReporter: Sendable {
     }
   }
 
-  private func hasTimedOut(lane index: Int, _ detector: inout StallDetector?) -> Bool {
+  private func hasTimedOut(lane index: Int, _ detector: inout StallDetector?, _ activity: inout ThreadActivity) -> Bool
+  {
     guard let node else { return false }
     let step = node.rooms.runningStep(onLane: index)
-    switch detector?.check(step?.number) {
+    let ownTime = step == nil ? .zero : activity.ownTime(in: StallDetector.interval)
+    switch detector?.check(step?.number, ownTime: ownTime) {
     case nil: break
     case .timedOut: return true
     case .stalled:
       guard let step else { break }
-      logger.warning("a room's rules have run for half a second, and other rooms wait", metadata: step.metadata)
-      let crash = step.crash(.stall, of: node.id, at: WallClock().now())
+      let crash = step.crash(.stall, of: node.id, build: BuildID.current, at: WallClock().now())
+      logger.warning("a room's rules have run for half a second, and other rooms wait", metadata: crash.metadata)
       write { try await node.crashes.save(crash) }
       stalledRooms.withLock { $0[index] = step.room }
     case .recovered: deleteStall(onLane: index)
@@ -111,9 +116,9 @@ final class CrashReporter: Sendable {
     // The other loops must not tell clients of the failures that follow. Their requests go to the next owner.
     for lane in lanes { lane.loop.execute { while true { pause() } } }
     if let node, index != STONEPOT_CRASH_WITHOUT_LANE, let step = node.rooms.runningStep(onLane: index) {
+      let crash = step.crash(kind, of: node.id, build: BuildID.current, at: WallClock().now())
       logger.critical(
-        "a room has crashed this node", metadata: step.metadata.merging(["kind": "\(kind.rawValue)"]) { $1 })
-      let crash = step.crash(kind, of: node.id, at: WallClock().now())
+        "a room has crashed this node", metadata: crash.metadata.merging(["kind": "\(kind.rawValue)"]) { $1 })
       write { try await node.crashes.save(crash) }
     }
     write { [sharedFile] in
@@ -137,6 +142,6 @@ final class CrashReporter: Sendable {
   }
 }
 
-extension RunningStep {
+extension RoomCrash {
   fileprivate var metadata: Logger.Metadata { ["room": "\(room)", "cause": "\(cause.rawValue)"] }
 }

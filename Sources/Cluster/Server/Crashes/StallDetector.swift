@@ -1,6 +1,7 @@
 /// Notices that a lane stays in one step of a room's rules.
 ///
-/// It counts checks, not time, so a process that was frozen blames no room when it goes on.
+/// It only counts the time in which the lane has run or blocked. So a process that was frozen, or is short of processor
+/// time, blames no room.
 struct StallDetector {
   enum Finding: Equatable {
     /// The step is slow. That is saved at once, because other nodes soon take the room and stall, too.
@@ -10,25 +11,28 @@ struct StallDetector {
     case timedOut
   }
 
-  static let checksPerSecond = 4
-  /// Half a second: peers need more than a second to take the slots of a node that is silent.
-  private static let stallChecks = 2
+  static let interval = Duration.milliseconds(250)
+  /// Two checks of a lane that has most of a processor. Peers need more than a second to take the slots of a silent node.
+  private static let stallTime = Duration.milliseconds(400)
 
-  private let maxChecks: Int
+  private let timeout: Duration
   private var step: UInt64?
-  /// How often the step was seen again.
-  private var checks = 0
+  /// Since the step was first seen.
+  private var spent = Duration.zero
 
-  init(timeoutSeconds: Int) { maxChecks = timeoutSeconds * Self.checksPerSecond }
+  init(timeoutSeconds: Int) { timeout = .seconds(timeoutSeconds) }
 
-  /// - Parameter running: the number of the lane's step; nil if it has none.
-  mutating func check(_ running: UInt64?) -> Finding? {
+  /// - Parameters:
+  ///   - running: the number of the lane's step; nil if it has none.
+  ///   - ownTime: for how much of the last interval the lane has run or blocked.
+  mutating func check(_ running: UInt64?, ownTime: Duration) -> Finding? {
     guard let running, running == step else {
-      defer { (step, checks) = (running, 0) }
-      return checks >= Self.stallChecks ? .recovered : nil
+      defer { (step, spent) = (running, .zero) }
+      return spent >= Self.stallTime ? .recovered : nil
     }
-    checks += 1
-    if checks == maxChecks { return .timedOut }
-    return checks == Self.stallChecks ? .stalled : nil
+    let before = spent
+    spent += ownTime
+    if before < timeout, spent >= timeout { return .timedOut }
+    return before < Self.stallTime && spent >= Self.stallTime ? .stalled : nil
   }
 }

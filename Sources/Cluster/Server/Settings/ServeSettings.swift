@@ -153,6 +153,7 @@ package struct ServeSettings {
       throw ValidationError("--room-retention must be at least --journal-retention, \(journal)")
     }
     rooms.endedRetention = retention.map { .seconds($0) }
+    rooms.build = BuildID.current
     turnTimeoutSeconds = try sources.read(options.rooms.turnTimeout)
     if turnTimeoutSeconds == 1 { throw ValidationError("--turn-timeout must be at least 2, or off") }
 

@@ -7,7 +7,7 @@ extension [RoomCrash] {
   /// Whether these crashes of one room show that replaying it may end the process.
   package func forbidLoading(at now: Timestamp) -> Bool {
     guard let status = QuarantineStatus(self, now: now) else { return false }
-    return status == .room || contains { $0.cause == .loading }
+    return status.isSetAside || contains { $0.cause == .loading }
   }
 }
 

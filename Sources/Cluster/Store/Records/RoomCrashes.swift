@@ -3,11 +3,6 @@ public import RoomCore
 
 /// A room's rules have ended a node, or keep it from working.
 public struct RoomCrash: Sendable, Equatable {
-  /// What the room was doing. The words are stored.
-  public enum Cause: String, Sendable {
-    case command, timer, loading, presence, reading, snapshot
-  }
-
   /// How the node has failed. The words are stored.
   public enum Kind: String, Sendable {
     /// A fatal error, such as an overflow.
@@ -33,43 +28,46 @@ public struct RoomCrash: Sendable, Equatable {
   public let node: NodeID
   public let at: Timestamp
   public let kind: Kind
-  public let cause: Cause
+  public let step: RoomStep
   public let command: Command?
+  /// The build of the program whose circuit breaker counts this crash; nil if none does.
+  public var build: String?
 
-  public init(room: RoomID, node: NodeID, at: Timestamp, kind: Kind, cause: Cause, command: Command?) {
-    (self.room, self.node, self.at, self.kind, self.cause, self.command) = (room, node, at, kind, cause, command)
+  public init(
+    room: RoomID, node: NodeID, at: Timestamp, kind: Kind, step: RoomStep, command: Command? = nil, build: String? = nil
+  ) {
+    (self.room, self.node, self.at, self.kind) = (room, node, at, kind)
+    (self.step, self.command, self.build) = (step, command, build)
   }
+
+  public var cause: RoomStep.Cause { step.cause }
 }
 
-/// What a room's crashes lead to.
-public enum QuarantineStatus: Sendable, Equatable {
-  /// One crash, which may have been chance.
-  case suspected
-  /// The command with this fingerprint is refused. The room serves all others.
-  case command(UInt64)
-  /// The room is not loaded. Its data stays.
-  case room
+/// One call of a room's rules, by what it has in common with calls in other rooms.
+public struct RoomStep: Sendable, Equatable {
+  /// What the room was doing. The words are stored.
+  public enum Cause: String, Sendable {
+    case command, timer, loading, presence, reading, snapshot
+    /// Checking one participant's access, or making their view.
+    case view
+  }
 
-  /// A stall only counts for so long: its node may have been killed for another reason.
-  private static let stallRetention = Duration.seconds(60)
-  /// Three stalls in this time count for good: the room itself may exhaust the memory before its timeout.
-  private static let recurrenceWindow = Duration.seconds(600)
+  public let cause: Cause
+  /// The type of the command, or of the event that was replayed in loading.
+  public let type: String?
+  /// Who has sent the command, or whose view it is. For other steps, the sender of the room's last command.
+  public let participant: ParticipantID?
+  /// For a view: whether its participant has sent none of the commands that the room remembers.
+  public let isSpectator: Bool
+  public let tenant: TenantID?
 
-  /// - Returns: nil if none of the room's crashes counts.
-  public init?(_ crashes: [RoomCrash], now: Timestamp) {
-    let stalls = crashes.filter { $0.kind == .stall }.sorted { $0.at < $1.at }
-    let isRecurring = zip(stalls, stalls.dropFirst(2)).contains { $1.at < $0.at.advanced(by: Self.recurrenceWindow) }
-    let counted = crashes.filter { crash in
-      crash.kind != .stall || isRecurring || now < crash.at.advanced(by: Self.stallRetention)
-    }
-    guard let first = counted.first else { return nil }
-    if counted.count == 1 {
-      self = .suspected
-    } else if let command = first.command, counted.allSatisfy({ $0.command?.fingerprint == command.fingerprint }) {
-      self = .command(command.fingerprint)
-    } else {
-      self = .room
-    }
+  /// - Parameter type: a client may have invented it, so it is cut and kept to the characters of a room's name.
+  public init(
+    _ cause: Cause, type: String? = nil, participant: ParticipantID? = nil, isSpectator: Bool = false,
+    tenant: TenantID? = nil
+  ) {
+    (self.cause, self.participant, self.isSpectator, self.tenant) = (cause, participant, isSpectator, tenant)
+    self.type = type.map { String($0.unicodeScalars.prefix(64).map { RoomID("\($0)") == nil ? "_" : Character($0) }) }
   }
 }
 
@@ -121,7 +119,7 @@ extension RoomCrash {
   fileprivate init?(damagedRow key: String) {
     let names = key.dropFirst(CopiedSchema.crashPrefix.count).split(separator: " ", maxSplits: 1).map(String.init)
     guard names.count == 2, let room = RoomID(names[0]) else { return nil }
-    self.init(room: room, node: NodeID(names[1]), at: Timestamp(millis: 0), kind: .trap, cause: .command, command: nil)
+    self.init(room: room, node: NodeID(names[1]), at: Timestamp(millis: 0), kind: .trap, step: RoomStep(.command))
   }
 
   package func writeFields(to writer: inout JSONWriter) {
@@ -130,8 +128,12 @@ extension RoomCrash {
     writer.field("at", at.millis)
     writer.field("kind", kind.rawValue)
     writer.field("cause", cause.rawValue)
+    writer.field("type", step.type)
+    writer.field("participantId", command?.operation.participant ?? step.participant)
+    if step.isSpectator { writer.field("isSpectator", true) }
+    writer.field("tenantId", step.tenant)
+    writer.field("build", build)
     guard let command else { return }
-    writer.field("participantId", command.operation.participant.value)
     writer.field("opId", command.operation.value)
     writer.key("fingerprint")
     writer.hexadecimal(command.fingerprint)
@@ -142,16 +144,21 @@ extension RoomCrash {
   static func read(from reader: inout JSONReader) throws(JSONError) -> RoomCrash {
     try reader.storedObject { object throws(JSONError) in
       guard let room = RoomID(try object.required("room") as String) else { throw object.failure("room is no name") }
+      let step = try RoomStep(
+        RoomStep.Cause(rawValue: object.required("cause")) ?? .loading, type: object.optional("type"),
+        participant: object.optional("participantId"), isSpectator: object.optional("isSpectator") ?? false,
+        tenant: object.optional("tenantId"))
       var command: Command?
       if let fingerprint = (try object.optional("fingerprint") as String?).flatMap({ UInt64($0, radix: 16) }) {
+        guard let sender = step.participant else { throw object.missing("participantId") }
         command = try Command(
-          operation: OperationID(participant: object.required("participantId"), value: object.required("opId")),
+          operation: OperationID(participant: sender, value: object.required("opId")),
           fingerprint: fingerprint, summary: object.required("command"))
       }
       return try RoomCrash(
         room: room, node: NodeID(object.required("node") as String), at: object.required("at"),
-        kind: Kind(rawValue: object.required("kind")) ?? .trap,
-        cause: Cause(rawValue: object.required("cause")) ?? .loading, command: command)
+        kind: Kind(rawValue: object.required("kind")) ?? .trap, step: step, command: command,
+        build: object.optional("build"))
     }
   }
 }

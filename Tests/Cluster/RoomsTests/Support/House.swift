@@ -229,14 +229,15 @@ struct Client: Sendable {
 
   @discardableResult
   func send(
-    _ command: Counter.Command, by participant: String = "ann", _ name: String, after: Int64? = 0, isNamed: Bool = true
+    _ command: Counter.Command, by participant: String = "ann", _ name: String, after: Int64? = 0, isNamed: Bool = true,
+    follows: String? = nil
   ) -> Admission {
     send(
       .operation(
         Operation(
           id: OperationID(participant: ParticipantID(participant), value: name),
           after: after.map { SequenceNumber($0) },
-          command: command),
+          command: command, follows: follows),
         session: session, opId: isNamed ? name : nil))
   }
 

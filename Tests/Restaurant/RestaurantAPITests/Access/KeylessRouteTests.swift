@@ -29,7 +29,7 @@ struct KeylessRouteTests {
       "GET /v1/cluster/orders", "GET /v1/cluster/rooms", "GET /v1/cluster/rooms/{room}/events",
       "GET /v1/cluster/quarantine", "GET /v1/cluster/quarantine/{room}", "DELETE /v1/cluster/quarantine/{room}",
       "POST /v1/cluster/quarantine/{room}/release", "POST /v1/cluster/drain", "DELETE /v1/cluster/drain",
-      "POST /v1/cluster/move", "POST /v1/setup-links",
+      "POST /v1/cluster/move", "POST /v1/cluster/paused-steps/{step}/release", "POST /v1/setup-links",
     ],
     "stores nothing without a code of the operator or the restaurant, or a provider's signature": [
       "GET /v1/setup", "POST /v1/setup", "POST /v1/setup/check", "POST /v1/staff/sessions",

@@ -528,15 +528,19 @@ struct DocumentTests {
     let store = try await SQLiteStore.open(SQLiteConfiguration(path: file, history: "", mode: .shared))
     let command = RoomCrash.Command(
       operation: OperationID(participant: ParticipantID("a"), value: "1"), fingerprint: 1, summary: "addItem")
-    for (name, node, command) in [("suspect", "a", command), ("broken", "a", command), ("broken", "b", nil)] {
+    for (name, node, command) in [
+      ("suspect", "a", command), ("broken", "a", command), ("broken", "b", nil), ("third", "a", command),
+    ] {
       try await store.save(
         RoomCrash(
           room: try #require(RoomID(name)), node: NodeID(node), at: Timestamp(millis: 1), kind: .trap,
-          cause: command == nil ? .timer : .command, command: command))
+          step: RoomStep(command == nil ? .timer : .command, type: command?.summary, tenant: "t"), command: command,
+          build: "b"))
     }
     await store.close()
     try await caller.call("listQuarantinedRooms", 200)
     try await caller.call("getQuarantinedRoom", 200, ["room": "broken"])
+    for status in [204, 404] { try await caller.call("releasePausedStep", status, ["step": "command:addItem"]) }
     try await caller.call("deleteQuarantinedRoom", 409, ["room": "suspect"])
     try await caller.call("releaseQuarantinedRoom", 204, ["room": "suspect"])
     try await caller.call("deleteQuarantinedRoom", 204, ["room": "broken"])

@@ -33,7 +33,7 @@ private struct QuarantinedRoom: ParsableArguments {
 
 private struct ListQuarantine: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List the rooms that have crashed nodes.")
+    commandName: "list", abstract: "List the rooms that have crashed nodes, and the paused steps.")
 
   @OptionGroup var options: AdminOptions
 
@@ -66,7 +66,7 @@ private struct ShowQuarantined: AsyncParsableCommand {
 
 private struct ReleaseQuarantined: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "release", abstract: "Forget a room's crashes, so that it is served again.",
+    commandName: "release", abstract: "Forget a room's crashes, so that it is served again, or resume a paused step.",
     discussion: "Roll out corrected rules first. Otherwise the room crashes two nodes again.")
 
   @OptionGroup var options: AdminOptions
@@ -74,14 +74,23 @@ private struct ReleaseQuarantined: AsyncParsableCommand {
   @Argument(help: ArgumentHelp("The room's name.", valueName: "room"))
   var name: String?
 
-  @Flag(help: "Release all rooms, as after a version that has crashed on many.")
+  @Flag(help: "Release all rooms and steps, as after a version that has crashed on many.")
   var all = false
 
+  @Option(help: "Resume a paused step, such as command:play. Its rooms stay quarantined.")
+  var step: String?
+
   func run() async throws {
-    guard all ? name == nil : name.flatMap({ RoomID($0) }) != nil else {
-      throw ValidationError("give a room's name, or --all")
+    // A step's name has the characters of a room's.
+    let names = [name, step].compactMap(\.self)
+    guard names.count == (all ? 0 : 1), names.allSatisfy({ RoomID($0) != nil }) else {
+      throw ValidationError("give a room's name, --step with a name from the list, or --all")
     }
     let client = try options.client()
+    if let step {
+      try await client.send(.POST, "/v1/cluster/paused-steps/\(step)/release")
+      return print("\(step) is released")
+    }
     func release(_ room: String) async throws {
       try await client.send(.POST, "\(quarantinePath)/\(room)/release")
       print("\(room) is released")

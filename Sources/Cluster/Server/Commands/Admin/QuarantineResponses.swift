@@ -1,4 +1,4 @@
-private let statusNames = ["command": "command refused", "room": "room set aside"]
+private let statusNames = ["command": "command refused", "view": "views refused", "room": "room set aside"]
 
 /// `GET /v1/cluster/quarantine`
 struct QuarantineList: Decodable {
@@ -8,10 +8,31 @@ struct QuarantineList: Decodable {
     let lastCrashAt: Int64
   }
 
+  struct PausedStep: Decodable {
+    let step, scope, build: String
+    let participantId, tenantId: String?
+    let roomCount: Int
+    let lastCrashAt: Int64
+  }
+
   let rooms: [Room]
   let total: Int
+  /// Nil from a server without the circuit breaker.
+  let pausedSteps: [PausedStep]?
 
-  var lines: [String] {
+  var lines: [String] { roomLines + stepLines }
+
+  private var stepLines: [String] {
+    guard let pausedSteps, !pausedSteps.isEmpty else { return [] }
+    var table = TextTable(("PAUSED STEP", .left), ("FOR", .left), ("BUILD", .left), ("ROOMS", .right), ("LAST", .left))
+    for one in pausedSteps {
+      let scope = [one.scope, one.participantId ?? one.tenantId].compactMap(\.self).joined(separator: " ")
+      table.add(one.step, scope, one.build, "\(one.roomCount)", TextTable.time(one.lastCrashAt))
+    }
+    return [""] + table.lines + ["", "A step is only paused on nodes of that build."]
+  }
+
+  private var roomLines: [String] {
     var table = TextTable(("ROOM", .left), ("STATUS", .left), ("CAUSE", .left), ("CRASHES", .right), ("LAST", .left))
     for one in rooms {
       table.add(
