@@ -54,7 +54,7 @@ const scenarios = {
     const [forgotten, next] = [await addUnanswered(client, proxy), add(client)];
     proxy.isDown = true;
     proxy.cut();
-    const others = ["ben", "chen"].map((name) => site.connect(name, { maxInFlight: 300 }));
+    const others = ["ben", "chen"].map((name) => site.connect(name));
     await Promise.all(others.flatMap((other) => Array.from({ length: 300 }, () => other.send("add", { amount: 0 }))));
     proxy.isDown = false;
     assert.deepEqual(await client.result(forgotten), unknown("operation_expired"));
@@ -125,8 +125,10 @@ const scenarios = {
     await assertAppliedInOrder(client, [add(client)]);
     await store("backup");
     await assertAppliedInOrder(client, addMany(client, 3));
-    const [sent, queued] = [await addUnanswered(client, proxy), add(client, 10)];
+    const sent = await addUnanswered(client, proxy);
     await site.kill(0);
+    await client.until(() => client.status !== "online");
+    const queued = add(client, 10);
     await store("restore");
     await site.start(0, ["serve"]);
     assert.deepEqual(await client.result(sent), unknown("operation_expired"));

@@ -68,8 +68,8 @@ struct CommandQueue {
     return entry.command.message(opId: opId(of: entry), after: entries[0].after)
   }
 
-  /// A gateway sends a command again to the room's next owner, which may have forgotten it. So `operation_expired` alone
-  /// does not show that it was never applied.
+  /// A gateway sends a command again to the room's next owner, which may have forgotten it. So `operation_expired` or a
+  /// retryable error does not show that it was never applied.
   mutating func roomChanged(by opId: String?, isSync: Bool) {
     if let entry = entries.first, isSync || opId == self.opId(of: entry) { entries[0].isSeenAbsent = false }
   }
@@ -85,7 +85,9 @@ struct CommandQueue {
     entries[0].isInFlight = false
     let isExpired = error.code == "operation_expired"
     if isExpired, entry.isSeenAbsent, !entry.isInDoubt, !entry.isCancelled, head != entry.after { return }
-    if isExpired || error.code == "outcome_unknown" { entries[0].isInDoubt = true }
+    if isExpired || error.code == "outcome_unknown" || (isRetryable && !entry.isSeenAbsent) {
+      entries[0].isInDoubt = true
+    }
     if isRetryable { retryAt = now + Limits.retryDelay }
     if !isRetryable || entry.isCancelled { settle(at: 0, entries[0].failure(error)) }
   }

@@ -16,7 +16,6 @@
  * @property {(code: string, message: string) => Error & { code: string }} makeError
  * @property {(operation: Operation, error?: RoomError) => void} [dropped] Refused, or finished by another page.
  * @property {() => boolean} isOrder Whether the room is an order.
- * @property {number} [maxInFlight]
  */
 
 /** @typedef {Refusal & { opId?: string, retryable?: boolean }} ServerError */
@@ -24,6 +23,7 @@
 const retryDelayMillis = 1000;
 const answerTimeoutMillis = 3000;
 const messageTooBig = 1009;
+const maxWindow = 32;
 /** How many messages the rate limit lets pass at once. */
 const maxBurst = 500;
 /** An order does not acknowledge these, so they would hold up all later operations. */
@@ -33,13 +33,15 @@ export class Sender {
   /** @type {Map<string, PromiseWithResolvers<number>>} */
   #waiting = new Map();
   /**
-   * `number` counts the connection's messages. `seq` is that of its last event so far.
+   * `number` counts the connection's messages. `seq` is that of its last event so far; a `sync` may hide events.
    *
-   * @type {Map<string, { number: number, seq?: number, timeout?: ReturnType<typeof setTimeout> }>}
+   * @type {Map<string, { number: number, seq?: number, isSynced?: boolean, timeout?: ReturnType<typeof setTimeout> }>}
    */
   #inFlight = new Map();
   /** Operations of which an earlier copy may have been applied, or may still be. @type {Set<string>} */
   #inDoubt;
+  /** How many operations may be in flight. It grows while others wait, as in TCP. */
+  #window = 1;
   /** The connection's highest `seq`. */
   #head = 0;
   /** The next error without an `opId` answers a message with a higher number. */
@@ -97,10 +99,17 @@ export class Sender {
   receive({ type, seq = 0, opId = "", participantId, data }) {
     this.#head = Math.max(this.#head, seq);
     const copy = this.#inFlight.get(type === "error" ? data.opId : opId);
-    if (copy && (type === "ack" || type === "error")) this.#answered = Math.max(this.#answered, copy.number);
+    if (copy && (type === "ack" || type === "error")) {
+      this.#answered = Math.max(this.#answered, copy.number);
+      // An order ignores `follows`.
+      if (this.#outbox.size > this.#inFlight.size && !this.#options.isOrder()) {
+        this.#window = Math.min(this.#window + 1 / this.#window, maxWindow);
+      }
+    }
     if (type === "ack") this.#remove(opId)?.resolve(seq);
     else if (type === "error") this.#receiveError(data);
     else if (type === "pong") this.#answered += 1;
+    else if (type === "sync") this.#inFlight.forEach((one) => one.isSynced = true);
     else if (copy && participantId === this.#outbox.get(opId)?.participantId) copy.seq = seq;
     this.#sendNext();
   }
@@ -121,7 +130,7 @@ export class Sender {
   close() {
     this.#resolveApplied();
     // For programs that close without waiting for answers.
-    if (this.#burst <= maxBurst) this.#sendNext(maxBurst);
+    if (this.#burst <= maxBurst) this.#sendNext(Infinity);
     this.#stop();
     for (const [opId, { promise, reject }] of this.#waiting) {
       // A rejection that nobody handles would end the process.
@@ -141,21 +150,25 @@ export class Sender {
     this.#retry = undefined;
     this.#isLive = false;
     this.#head = this.#answered = 0;
+    this.#window = 1;
   }
 
   #resolveApplied() {
     for (const [opId, { seq }] of this.#inFlight) if (seq) this.#remove(opId)?.resolve(seq);
   }
 
-  #sendNext(maxInFlight = this.#options.maxInFlight ?? 1) {
+  #sendNext(window = this.#window) {
+    let follows;
     for (const operation of this.#outbox) {
-      if (!this.#isLive || this.#retry !== undefined || this.#inFlight.size >= maxInFlight) return;
-      if (!this.#inFlight.has(operation.opId)) this.#send(operation);
+      if (!this.#isLive || this.#retry !== undefined || this.#inFlight.size + 1 > window) return;
+      if (!this.#inFlight.has(operation.opId)) this.#send(operation, follows);
+      // After `close()` nobody would send it again.
+      if (window < Infinity && this.#inFlight.has(operation.opId)) follows = operation.opId;
     }
   }
 
-  /** @param {Operation} operation */
-  #send(operation) {
+  /** @param {Operation} operation @param {string} [follows] The operation before it, if that has no answer yet. */
+  #send(operation, follows) {
     const { opId } = operation;
     const other = this.#outbox.changedElsewhere(opId);
     if (other === null && !this.#waiting.has(opId)) {
@@ -165,7 +178,7 @@ export class Sender {
     if (other !== undefined) this.#inDoubt.add(opId);
     operation.after = this.#inDoubt.has(opId) ? operation.after ?? other?.after ?? 0 : this.#head;
     this.#outbox.add(operation);
-    this.#connection.send(operation);
+    this.#connection.send({ ...operation, follows });
     if (unacknowledged.includes(operation.type) && this.#options.isOrder()) this.#remove(opId)?.resolve(this.#head);
     else this.#inFlight.set(opId, { number: this.#connection.sentCount });
   }
@@ -174,9 +187,16 @@ export class Sender {
   #receiveError(error) {
     const { opId, code } = error;
     if (!opId) return this.#receiveUnnamed(error);
-    if (!this.#endFlight(opId)) return;
-    if (code === "outcome_unknown") this.#inDoubt.add(opId);
+    const copy = this.#inFlight.get(opId);
+    if (!copy) return;
+    this.#endFlight(opId);
+    // A gateway sends it again after a failover, so the error may be the second answer.
+    const mayBeApplied = (copy.seq || copy.isSynced) && (error.retryable || code === "operation_expired");
+    if (mayBeApplied || code === "outcome_unknown") this.#inDoubt.add(opId);
     const isStale = code === "operation_expired" && this.#outbox.get(opId)?.after !== this.#head;
+    if (error.retryable || isStale) this.#window = 1;
+    // What holds it up has had an error of its own.
+    if (code === "out_of_order") return;
     if (error.retryable) {
       this.#retry ??= setTimeout(() => {
         this.#retry = undefined;
@@ -200,10 +220,10 @@ export class Sender {
     }
   }
 
-  /** @param {string} opId @returns {boolean} Whether it was in flight. */
+  /** @param {string} opId */
   #endFlight(opId) {
     clearTimeout(this.#inFlight.get(opId)?.timeout);
-    return this.#inFlight.delete(opId);
+    this.#inFlight.delete(opId);
   }
 
   /** @param {string} opId @param {Refusal} refusal */

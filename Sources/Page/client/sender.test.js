@@ -44,6 +44,8 @@ class Model {
   /** @type {Set<Socket>} */
   sockets = new Set();
   isFaulty = true;
+  /** @type {Map<string, number>} */
+  #numbers = new Map();
 
   /** @param {number} seed */
   constructor(seed) {
@@ -72,28 +74,46 @@ class Model {
     }
   }
 
+  /** What the client sends in reply to an answer waits for the next one. @param {Socket} socket */
+  roundTrip(socket) {
+    if (!socket.hasOpened) socket.open(0);
+    while (socket.toGateway.length) this.#admit(socket);
+    while (socket.toRoom.length) this.#decide(socket, 512);
+    while (socket.toClient.length) socket.deliver();
+  }
+
   /** @param {Socket} socket */
   #admit(socket) {
     const message = socket.toGateway.shift();
     if (!message) return;
-    if (this.oneIn(8)) socket.refuse("rate_limited", undefined, true);
+    if (this.oneIn(8)) socket.refuse("rate_limited", this.oneIn(2) ? message.opId : undefined, true);
     else if (message.type === "ping") socket.toClient.push({ type: "pong" });
     else if (message.data?.isUnreadable) socket.refuse("invalid_json");
     else if (message.opId) socket.toRoom.push(message);
   }
 
   /** @param {Socket} socket */
-  #decide(socket) {
+  #decide(socket, remembered = 8) {
     const operation = socket.toRoom.shift();
     if (!operation) return;
-    const { opId, after = 0, data: { number } } = operation;
-    const floor = Math.max(0, this.journal.length - 8);
+    const { opId, after = 0, follows, data: { number } } = operation;
+    this.#numbers.set(opId, number);
+    const floor = Math.max(0, this.journal.length - remembered);
     if (this.oneIn(10)) return socket.refuse("store_unavailable", opId, true);
     if (!this.journal.includes(number, floor)) {
       if (after < floor) return socket.refuse("operation_expired", opId);
+      if (follows && !this.journal.includes(this.#numbers.get(follows) ?? -1, floor)) {
+        return socket.refuse("out_of_order", opId, true);
+      }
       if (this.oneIn(5)) return socket.refuse("rejected", opId);
       this.journal.push(number);
       if (this.oneIn(10)) return socket.refuse("outcome_unknown", opId, true);
+      if (this.oneIn(20)) {
+        // The owner dies. The gateway sends the operation again to the next one, which may have forgotten it by then.
+        this.journal.push(...Array(this.random.below(12)).fill(null));
+        socket.toClient.push({ type: "sync", seq: this.journal.length });
+        return socket.toRoom.unshift(operation);
+      }
       socket.toClient.push({ type: "event", opId, participantId: "asha", seq: this.journal.length });
     }
     socket.toClient.push({ type: "ack", opId, seq: this.journal.lastIndexOf(number) + 1 });
@@ -103,7 +123,7 @@ class Model {
 class Socket extends EventTarget {
   /** @type {Operation[]} */
   toGateway = [];
-  /** @type {Operation[]} */
+  /** @type {(Operation & { follows?: string })[]} */
   toRoom = [];
   /** @type {object[]} */
   toClient = [];
@@ -153,10 +173,9 @@ Deno.test("each command settles truthfully, and is applied at most once and in o
   const endings = new Set();
   for (let seed = 1; seed <= 300; seed++) {
     const model = new Model(seed * 7919);
-    const [hasTabs, closes, maxInFlight] = [seed % 3 === 0, seed % 4 === 0, seed % 5 === 0 ? 4 : 1];
+    const [hasTabs, closes] = [seed % 3 === 0, seed % 4 === 0];
     const storage = hasTabs ? memoryStorage() : null;
-    const open = () =>
-      new Session("ws://room", { participantId: "asha", storage, maxInFlight, WebSocket: model.WebSocket });
+    const open = () => new Session("ws://room", { participantId: "asha", storage, WebSocket: model.WebSocket });
     const sessions = [open()];
     /** @type {(number | { code: string, isOutcomeUnknown: boolean } | undefined)[]} */
     const results = [];
@@ -190,12 +209,27 @@ Deno.test("each command settles truthfully, and is applied at most once and in o
       endings.add(typeof result === "number" ? "applied" : `${result?.code} ${result?.isOutcomeUnknown}`);
     });
     const acknowledged = applied.filter((number) => typeof results[number] === "number");
-    if (maxInFlight === 1 && !hasTabs) {
+    if (!hasTabs) {
       equal(acknowledged, acknowledged.toSorted((a, b) => a - b), `seed ${seed}`);
     }
   }
   const expected = ["closed", "invalid_json", "rejected"].flatMap((code) => [`${code} false`, `${code} true`]);
   equal([...endings].sort(), ["applied", ...expected, "operation_expired true"].sort());
+});
+
+Deno.test("a session keeps up with ten commands per round trip", async () => {
+  using time = virtualTime();
+  const model = Object.assign(new Model(1), { isFaulty: false });
+  const session = new Session("ws://room", { participantId: "asha", storage: null, WebSocket: model.WebSocket });
+  let [sent, settled] = [0, 0];
+  for (let roundTrip = 0; roundTrip < 100; roundTrip++) {
+    for (let count = 0; count < 10; count++) session.send("add", { number: sent++ }).then(() => settled++);
+    await time.advance(100);
+    for (const socket of model.sockets) model.roundTrip(socket);
+  }
+  await time.advance(0);
+  equal(sent - settled <= 10, true, `${sent - settled} commands wait`);
+  session.close();
 });
 
 Deno.test("a backlog keeps its order over a reload, in whatever order the storage lists it", async () => {

@@ -27,8 +27,6 @@ import { Sender } from "./sender.js";
  * @property {(message: SessionMessage) => void} [onMessage] Gets the server's messages, and no event twice.
  * @property {(status: Status, refusal?: Refusal) => void} [onStatus]
  * @property {Storage | null} [storage] Keeps unanswered commands over a reload. By default `localStorage`.
- * @property {number} [maxInFlight] How many commands may await their answers; by default 1. With more, a retry can change
- *   their order.
  * @property {typeof WebSocket} [WebSocket] For platforms without their own.
  */
 
@@ -49,9 +47,8 @@ export class Session {
    * @param {SessionOptions} options
    */
   constructor(address, options) {
-    const { participantId, token, fullState, maxInFlight = 1, storage = browserStorage() } = options;
+    const { participantId, token, fullState, storage = browserStorage() } = options;
     if (!participantId) throw new TypeError("a session needs a participantId");
-    if (!(maxInFlight >= 1)) throw new TypeError("maxInFlight is at least 1");
     const url = roomURL(address);
     if (!token) url.searchParams.set("participantId", participantId);
     this.#options = options;
@@ -71,12 +68,11 @@ export class Session {
     this.#sender = new Sender(outbox, this.#connection, {
       makeError: (code, message) => Object.assign(new Error(message), { code }),
       isOrder: () => this.#isOrder,
-      maxInFlight,
     });
   }
 
   /**
-   * Sends a command, when there is a connection and the earlier ones are answered.
+   * Sends a command, now or when there is a connection. Commands are applied in the order of the calls.
    *
    * @param {string} type
    * @param {object} [data]

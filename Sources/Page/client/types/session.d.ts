@@ -11,8 +11,6 @@
  * @property {(message: SessionMessage) => void} [onMessage] Gets the server's messages, and no event twice.
  * @property {(status: Status, refusal?: Refusal) => void} [onStatus]
  * @property {Storage | null} [storage] Keeps unanswered commands over a reload. By default `localStorage`.
- * @property {number} [maxInFlight] How many commands may await their answers; by default 1. With more, a retry can change
- *   their order.
  * @property {typeof WebSocket} [WebSocket] For platforms without their own.
  */
 export class Session {
@@ -24,7 +22,7 @@ export class Session {
     /** Who is connected, as of the last message. @type {string[]} */
     online: string[];
     /**
-     * Sends a command, when there is a connection and the earlier ones are answered.
+     * Sends a command, now or when there is a connection. Commands are applied in the order of the calls.
      *
      * @param {string} type
      * @param {object} [data]
@@ -72,11 +70,6 @@ export type SessionOptions = {
      * Keeps unanswered commands over a reload. By default `localStorage`.
      */
     storage?: Storage | null | undefined;
-    /**
-     * How many commands may await their answers; by default 1. With more, a retry can change
-     * their order.
-     */
-    maxInFlight?: number | undefined;
     /**
      * For platforms without their own.
      */
