@@ -51,8 +51,8 @@ async function admin(server, ...args) {
   return new TextDecoder().decode(stdout);
 }
 
-Deno.test("a command that crashes in three rooms is paused for its sender, then for all, until it is released", async () => {
-  await using server = await serve(ADMIN);
+Deno.test("a command that crashes in three rooms is paused for its sender, their address, then all", async () => {
+  await using server = await serve([...ADMIN, "--trusted-proxies", "127.0.0.1"]);
   const crash = (name, room) => server.connect(name, { room }).send("recurse").catch((error) => error.code);
   const codes = [];
   for (let room = 0; room < 10; room++) codes.push(await crash("ben", `game${room}`));
@@ -63,13 +63,22 @@ Deno.test("a command that crashes in three rooms is paused for its sender, then 
 
   for (const name of ["chen", "dev"]) assert.equal(await crash(name, name), "step_paused");
   assert.equal(server.crashes.length, 6);
+  assert.match(await admin(server, "list"), /^command:recurse +network /m);
+  await until(() =>
+    fetch(server.url(0, "parties/test/far"), {
+      method: "POST",
+      headers: { "x-forwarded-for": "192.0.2.7" },
+      body: JSON.stringify({ type: "recurse", participantId: "eva", opId: "1" }),
+    }).then(async (response) => (await response.json()).code === "step_paused", () => false)
+  );
+  assert.equal(server.crashes.length, 7);
   assert.match(await admin(server, "list"), /^command:recurse +everybody /m);
   await until(async () => /^stonepot_steps_paused 1/m.test(await server.text(0, "metrics")));
 
   assert.equal(await admin(server, "release", "--step", "command:recurse"), "command:recurse is released\n");
   await until(async () => /^stonepot_steps_paused 0/m.test(await server.text(0, "metrics")));
   assert.equal(await crash("ben", "game0"), "command_quarantined");
-  assert.equal(server.crashes.length, 6);
+  assert.equal(server.crashes.length, 7);
   assert.equal(await crash("dev", "later"), "command_quarantined");
 });
 
@@ -96,16 +105,18 @@ for (const [step, command] of [["timer", "trapLater"], ["loading:decided", "trap
   });
 }
 
-Deno.test("a spectator whose view traps is refused, and the player goes on", async () => {
+Deno.test("a spectator whose view traps is refused, later ones get no view, and the player goes on", async () => {
   await using server = new Deployment({ program: TEST_ROOMS, env: { RULES: "table" } });
   await server.start(0, ["serve"]);
   const asha = server.connect("asha");
   await asha.send("keep", { secrets: ["first"] });
   for (let number = 0; number < 5; number++) {
     const spectator = server.connect(`spectator${number}`);
-    await until(() => spectator.refusal);
-    assert.equal(spectator.refusal.code, "view_quarantined");
+    if (number < 2) await until(() => spectator.refusal?.code === "view_quarantined");
+    else await until(() => /is paused/.test(spectator.received("sync")[0]?.error));
     await asha.send("keep", { secrets: ["next"] });
+    spectator.close();
+    await until(() => asha.online.length === 1);
   }
   assert.deepEqual(blamed(server), Array(3).fill("cause=view kind=trap room=friday"));
 });

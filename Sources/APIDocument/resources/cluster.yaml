@@ -287,7 +287,7 @@ schemas:
   PausedStep:
     properties:
       step: {type: string, description: 'A cause, and the type of its command or event if it has one: `command:addItem`.'}
-      scope: {type: string, enum: [participant, spectators, tenant, everybody], description: For whom it is paused.}
+      scope: {type: string, enum: [participant, spectators, network, sender, tenant, everybody], description: For whom it is paused.}
       participantId?: string
       tenantId?: string
       build: {type: string, description: Only nodes of this build of the program pause it.}
@@ -296,7 +296,7 @@ schemas:
 
   CrashCause:
     type: string
-    enum: [command, timer, loading, presence, reading, snapshot, view]
+    enum: [command, timer, loading, presence, reading, snapshot, access, view, history]
     description: What the room was doing.
 
   RoomCrash:
@@ -310,8 +310,11 @@ schemas:
         description: A fatal error; a step that has exceeded `--turn-timeout`; or a slow one that may still end.
       cause: CrashCause
       type?: {type: string, description: 'Of the command, or of the event that was replayed.'}
-      participantId?: {type: string, description: "The command's sender, or whose view it was. Otherwise the room's last sender."}
+      participantId?: {type: string, description: "The command's sender, or whose access or view it was."}
       isSpectator?: {type: boolean, description: Whether the view's participant had sent no command.}
+      network?: {type: string, description: A short hash of the sender's address.}
+      firstSender?: {type: string, description: 'For other steps than commands: of the commands that the room remembered.'}
+      lastSender?: string
       tenantId?: string
       build?: {type: string, description: The build whose circuit breaker counts this crash.}
       opId?: string

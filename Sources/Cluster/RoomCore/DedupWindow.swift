@@ -76,7 +76,10 @@ public struct DedupWindow: Sendable, Equatable {
 
   func contains(_ operation: OperationID) -> Bool { index(of: operation) != nil }
 
-  var lastSender: ParticipantID? { entries.last?.cause.operation.participant }
+  var senders: (first: ParticipantID, last: ParticipantID)? {
+    count == 0
+      ? nil : (entries[firstLive].cause.operation.participant, entries[entries.count - 1].cause.operation.participant)
+  }
 
   func hasOperation(of participant: ParticipantID) -> Bool {
     entries[firstLive...].contains { $0.cause.operation.participant == participant }

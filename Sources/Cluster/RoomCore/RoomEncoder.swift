@@ -21,6 +21,9 @@ public protocol RoomEncoder: Sendable {
   /// - Parameter previous: nil if the client's view is not known.
   func addingView(changedSince previous: Logic.State?) -> Self
 
+  /// An encoder that does not make the view. Its messages have an error in place of events and states.
+  func withholdingView() -> Self
+
   /// Whether dialect `full` gets presence and relayed messages, too. Its gateway must agree.
   static var hasFullTransients: Bool { get }
 
@@ -103,7 +106,7 @@ public struct RefusalNotice: RoomRejection {
     message:
       "showing this room to this participant crashes the server, so they are refused until an operator releases it")
   public static let stepPaused = RefusalNotice(
-    code: "step_paused", message: "opening rooms has crashed the server in several of them, and is paused")
+    code: "step_paused", message: "showing rooms to clients like this one has crashed the server, and is paused")
   /// The codes of the quarantine and its circuit breaker.
   public static let quarantineCodes: Set = [
     roomQuarantined.code, "command_quarantined", viewQuarantined.code, stepPaused.code,
@@ -118,6 +121,7 @@ extension RoomEncoder {
   public static var hasViews: Bool { false }
   public func view(for participant: ParticipantID?) -> Self { self }
   public func addingView(changedSince previous: Logic.State?) -> Self { self }
+  public func withholdingView() -> Self { self }
   public static var hasFullTransients: Bool { false }
   public func settingsChange(now: Timestamp) -> [UInt8]? { nil }
   public func presence(ofAll online: Set<ParticipantID>, now: Timestamp) -> [UInt8]? { nil }

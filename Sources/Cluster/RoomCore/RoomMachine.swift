@@ -20,8 +20,6 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   public private(set) var clock: Timestamp
   /// The fingerprint of a command that is refused without asking the rules, because it has crashed them.
   public var quarantinedCommand: UInt64?
-  /// Whether an operation is refused because others like it have crashed the rules in several rooms.
-  public var isPaused: (@Sendable (Operation<Logic.Command>) -> Bool)?
   private var window: DedupWindow
 
   /// The machine's state before a turn.
@@ -45,15 +43,18 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     return Logic.isHostAPerson(in: state, operations: window.operations(of: host, after: position))
   }
 
-  /// Who has sent the last operation that was applied.
-  public var lastSender: ParticipantID? { window.lastSender }
+  /// Who has sent the first and the last of the operations that the room remembers.
+  public var senders: (first: ParticipantID, last: ParticipantID)? { window.senders }
 
   /// Whether none of the operations that the room remembers is the participant's.
   public func isSpectator(_ participant: ParticipantID) -> Bool { !window.hasOperation(of: participant) }
 
   /// Decides an operation without changing anything.
+  ///
+  /// - Parameter isPaused: whether it is refused unless it was applied before, because its kind crashes the rules.
   public func decide(
-    _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil
+    _ operation: Operation<Logic.Command>, context: Logic.Context, now: Timestamp, hostAbsence: HostAbsence? = nil,
+    isPaused: Bool = false
   ) -> Verdict {
     let cause = Cause(operation: operation.id, fingerprint: operation.fingerprint)
     switch window.check(cause, after: operation.after) {
@@ -65,7 +66,7 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     case .new where operation.after.map({ $0 > head }) ?? false: return .rejected(.operationExpired)
     case .new where isEarly(operation): return .rejected(.outOfOrder)
     case .new where cause.fingerprint == quarantinedCommand: return .rejected(.quarantined)
-    case .new where isPaused?(operation) == true: return .rejected(.paused)
+    case .new where isPaused: return .rejected(.paused)
     case .new: break
     }
     let moment = moment(at: now, hostAbsence: hostAbsence)

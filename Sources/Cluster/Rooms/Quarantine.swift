@@ -50,7 +50,8 @@ final class Quarantine: Sendable {
 
   func restrictions(of room: RoomID) -> Restrictions? {
     guard hasCrashes.load(ordering: .acquiring) else { return nil }
-    return Restrictions(status: status(of: room), pauses: pauses)
+    let (crashes, pauses) = state.withLock { ($0.crashes[room], $0.pauses) }
+    return Restrictions(status: crashes.flatMap { QuarantineStatus($0, now: time.now()) }, pauses: pauses)
   }
 
   private var pauses: [PausedStep] { state.withLock { $0.pauses } }
@@ -134,7 +135,7 @@ final class Quarantine: Sendable {
     for pause in current where !known.contains(where: { $0.name == pause.name && $0.scope == pause.scope }) {
       logger.error(
         "a step has crashed nodes in several rooms, and is paused: see admin quarantine list",
-        metadata: ["step": "\(pause.name)", "scope": "\(pause.scope.name)", "build": "\(build)"])
+        metadata: ["step": "\(pause.name)", "scope": "\(pause.scope.summary.name)", "build": "\(build)"])
     }
   }
 

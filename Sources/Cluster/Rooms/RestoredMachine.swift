@@ -42,17 +42,16 @@ extension StepTracker {
   ///
   /// - Parameter visit: gets the machine after each event.
   func load(
-    _ room: RoomID, from stored: StoredRoom, windowCapacity: Int, restrictions: Restrictions?,
-    visit: (RoomMachine<Logic>) -> Void = { _ in }
+    _ room: RoomID, from stored: StoredRoom, because cause: RoomStep.Cause = .loading, windowCapacity: Int,
+    restrictions: Restrictions?, visit: (RoomMachine<Logic>) -> Void = { _ in }
   ) throws(RoomFault) -> RoomMachine<Logic> {
-    if restrictions?.isPaused(.loading, RoomStep(.loading)) == true { throw .paused }
-    begin(RoomStep(.loading), in: room)
+    if restrictions?.isPaused(cause, for: RoomStep.Scope()) == true { throw .paused }
+    begin(RoomStep(cause), in: room)
     var machine = try RoomMachine<Logic>(room: room, snapshot: stored.snapshot, windowCapacity: windowCapacity)
     try machine.replay(stored.journal) { machine, record throws(RoomFault) in
-      if restrictions?.isPaused(.loading, RoomStep(.loading, type: Logic.typeName(of: record.event))) == true {
-        throw .paused
-      }
-      replaying(record.event) { machine.apply(record) }
+      let scope = RoomStep.Scope(lastSender: record.participant, tenant: Logic.tenant(of: machine.state))
+      if restrictions?.isPaused(cause, for: scope, type: Logic.typeName(of: record.event)) == true { throw .paused }
+      replay(record.event, for: scope) { machine.apply(record) }
       visit(machine)
     }
     // Every turn asks for it, whatever its own step is.

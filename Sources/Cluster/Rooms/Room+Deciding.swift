@@ -11,7 +11,7 @@ extension Room {
     defer { steps.end() }
     if Logic.watchesParticipants {
       steps.begin(machine.step(.presence), in: id)
-      if restrictions?.concernViews == true { sessions.hasLostAccess = true }
+      if restrictions?.concernViewers == true { sessions.hasLostAccess = true }
       updateParticipants(of: &machine, in: &turn)
     }
     turn.reserveCapacity(forRequests: letters.count)
@@ -19,7 +19,7 @@ extension Room {
     while next < letters.endIndex, !turn.isLast, turn.saidBytes < environment.settings.turnBytes {
       let mail = letters[next].mail
       if mail.isOperation {
-        steps.begin(operation: mail, in: id, of: turn.tenant)
+        steps.begin(operation: mail, in: id, of: turn.tenant, among: sessions)
       } else {
         steps.begin(machine.step(mail.cause), in: id)
       }
@@ -72,6 +72,7 @@ extension Room {
   private func tenant(begunBy mail: Mail, on machine: Machine, in turn: Turn<Logic>) -> TenantID? {
     guard machine.head == .zero, let (operation, address) = beginning(mail),
       let context = environment.contexts.known(nil),
+      !isPaused(operation, from: mail.network(among: sessions.entries), in: turn),
       case .accepted(let records) = machine.decide(operation, context: context, now: turn.now)
     else { return nil }
     let creator = creator(of: records, on: machine, at: address)
@@ -80,6 +81,14 @@ extension Room {
       environment.creations.giveBack(creator)
     }
     return creator.tenant
+  }
+
+  private func isPaused(
+    _ operation: Operation<Logic.Command>, from network: @autoclosure () -> String?, in turn: Turn<Logic>
+  ) -> Bool {
+    guard let restrictions else { return false }
+    let scope = RoomStep.Scope(participant: operation.id.participant, network: network(), tenant: turn.tenant)
+    return restrictions.isPaused(.command, for: scope, type: operation.command.typeName)
   }
 
   private func beginning(_ mail: Mail) -> (operation: Operation<Logic.Command>, address: String?)? {
@@ -227,12 +236,13 @@ extension Room {
       return
     }
     // The command would give the session that participant's view.
-    if entry.participant == nil, let notice = restrictions?.refusal(ofView: participant, in: machine) {
+    if entry.participant == nil, let notice = restrictions?.refusal(of: participant, in: machine) {
       return refuse(notice, sender, in: &turn)
     }
     guard let context = turn.context else { return refuse(failure(.storeUnavailable), sender, in: &turn) }
-    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
-    {
+    let isPaused = isPaused(operation, from: entry.network, in: turn)
+    let absence = watchHost(of: machine, at: turn.now)
+    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: absence, isPaused: isPaused) {
     case .accepted(let records):
       if let lost = turn.lost { return refuse(failure(lost.notice), sender, in: &turn) }
       if let notice = refusalToBegin(with: records, on: machine, by: entry.address, in: &turn) {
@@ -273,8 +283,9 @@ extension Room {
     hear(question, on: machine, in: &turn)
     guard let operation = question.operation else { return .stands(at: machine.head, machine.state) }
     guard let context = turn.context else { return .refused(failure(.storeUnavailable)) }
-    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: watchHost(of: machine, at: turn.now))
-    {
+    let isPaused = isPaused(operation, from: question.address.map(RoomStep.network), in: turn)
+    let absence = watchHost(of: machine, at: turn.now)
+    switch machine.decide(operation, context: context, now: turn.now, hostAbsence: absence, isPaused: isPaused) {
     case .accepted(let records):
       if let lost = turn.lost { return .refused(failure(lost.notice)) }
       if let address = question.address, let notice = refusalToBegin(with: records, on: machine, by: address, in: &turn)
@@ -446,6 +457,7 @@ extension Room {
 
   private func reading(of machine: Machine, for reader: ParticipantID?, in turn: inout Turn<Logic>) -> RoomReading {
     if let notice = refusalToRead(for: reader, on: machine, at: turn.now) { return .refused(notice) }
+    if restrictions?.isPaused(.view, for: machine.scope(of: reader)) == true { return .refused(.stepPaused) }
     return stateText(of: machine, for: reader, in: .full, in: &turn).map { .state($0) } ?? .empty
   }
 
@@ -455,10 +467,10 @@ extension Room {
     let now = turn.now
     let absence = watchHost(of: machine, at: now)
     func encode() -> [UInt8]? {
-      environment.encoder.view(for: viewer).sync(
+      encoder(for: viewer, scope: machine.scope(of: viewer)).sync(
         state: machine.state, head: machine.head, online: sessions.online, in: dialect, now: now, hostAbsence: absence)
     }
     guard Encoder.hasViews else { return turn.sync(in: dialect, make: encode) }
-    return steps.viewing(as: viewer, machine, encode).map { turn.counting($0) }
+    return steps.run(.view, of: viewer, in: machine, encode).map { turn.counting($0) }
   }
 }

@@ -13,7 +13,7 @@ extension Room {
     return CatchUp(
       session: opening.session, participant: opening.participant, subscriber: subscriber, since: since,
       head: machine.head, state: machine.state,
-      step: Encoder.hasViews ? machine.step(viewedBy: viewer) : machine.step(.reading),
+      step: Encoder.hasViews ? RoomStep(.view, for: machine.scope(of: viewer)) : machine.step(.reading),
       needsAccessCheck: Logic.hasAccessCheck && !sessions.accessLog.hasAccess(viewer, after: since))
   }
 
@@ -62,7 +62,8 @@ extension Room {
     if allowed.isEmpty { return [] }
     defer { steps.end() }
     let restored = try steps.load(
-      id, from: stored, windowCapacity: environment.settings.dedupCapacity, restrictions: restrictions
+      id, from: stored, because: .history, windowCapacity: environment.settings.dedupCapacity,
+      restrictions: restrictions
     ) { machine in
       allowed = allowed.filter { index in
         let isMissed = batch[index].since < machine.head && machine.head <= batch[index].head
@@ -96,7 +97,7 @@ extension Room {
     guard let rows else { return nil }
     steps.begin(catchUp.step, in: id)
     defer { steps.end() }
-    let encoder = environment.encoder.view(for: catchUp.participant)
+    let encoder = encoder(for: catchUp.participant, scope: catchUp.step.scope)
     var texts: [[UInt8]] = []
     var expected = catchUp.since.next
     for row in rows {

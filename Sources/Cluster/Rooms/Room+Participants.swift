@@ -12,9 +12,9 @@ extension Room {
   /// Why somebody may not see the room in this state; nil if they may.
   func refusal(of participant: ParticipantID?, on machine: Machine, at now: Timestamp) -> RefusalNotice? {
     guard Logic.watchesParticipants else { return nil }
-    if let notice = restrictions?.refusal(ofView: participant, in: machine) { return notice }
+    if let notice = restrictions?.refusal(of: participant, in: machine) { return notice }
     guard Logic.hasAccessCheck else { return nil }
-    return steps.viewing(as: participant, machine) { machine.refusal(of: participant, now: now) }
+    return steps.run(.access, of: participant, in: machine) { machine.refusal(of: participant, now: now) }
   }
 
   func refusalToRead(for participant: ParticipantID?, on machine: Machine, at now: Timestamp) -> RefusalNotice? {
@@ -22,7 +22,13 @@ extension Room {
   }
 
   func isPaused(_ cause: RoomStep.Cause, on machine: Machine) -> Bool {
-    restrictions?.isPaused(cause, machine.step(cause)) == true
+    restrictions?.isPaused(cause, for: machine.scope) == true
+  }
+
+  /// While a client's view is paused it stays connected, so that a spectator can still become a player.
+  func encoder(for viewer: ParticipantID?, scope: @autoclosure () -> RoomStep.Scope) -> Encoder {
+    let encoder = environment.encoder.view(for: viewer)
+    return restrictions?.isPaused(.view, for: scope()) == true ? encoder.withholdingView() : encoder
   }
 
   private func closeRefusedSessions(on machine: Machine, in turn: inout Turn<Logic>) {
@@ -77,7 +83,9 @@ extension Room {
   func applyGuarded(
     _ records: [Recorded<Logic.Event>], to machine: inout Machine, isSummedUp: Bool, in turn: inout Turn<Logic>
   ) {
-    let (before, sender, now) = (machine.state, records[0].participant, turn.now)
+    let (sender, now) = (records[0].participant, turn.now)
+    // A view of the previous state may have been withheld, because making it crashes.
+    let before = restrictions?.concernViewers == true ? nil : machine.state
     let viewers = sessions.viewers
     var refused: Set<ParticipantID> = []
     sessions.accessLog.follow(
@@ -131,8 +139,8 @@ extension Room {
       let viewer = Viewer(participant: Encoder.hasViews ? entry.participant : nil, dialect: entry.dialect)
       let text =
         texts[viewer]
-        ?? steps.viewing(as: entry.participant, machine) {
-          encode(environment.encoder.view(for: viewer.participant), entry.dialect)
+        ?? steps.run(.view, of: entry.participant, in: machine) {
+          encode(encoder(for: viewer.participant, scope: machine.scope(of: viewer.participant)), entry.dialect)
         }
       texts[viewer] = .some(text)
       if let text { turn.say(.to(session, .change(at: machine.head, turn.counting(text))), to: entry.subscriber) }

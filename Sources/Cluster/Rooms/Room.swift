@@ -191,13 +191,8 @@ public actor Room<Encoder: RoomEncoder> {
 
   /// Other rooms' crashes and operators change them at any time.
   private func updateRestrictions() {
-    let current = environment.quarantine.restrictions(of: id)
-    if current == nil, restrictions == nil { return }
-    restrictions = current
-    machine.quarantinedCommand = current?.status?.command
-    machine.isPaused = nil
-    guard let current else { return }
-    machine.isPaused = { [tenant = tenantAtHand] operation in current.isPaused(.command, operation.step(of: tenant)) }
+    restrictions = environment.quarantine.restrictions(of: id)
+    machine.quarantinedCommand = restrictions?.status?.command
   }
 
   /// Repeats a turn that was not committed.

@@ -71,10 +71,13 @@ public struct SessionOpening: Sendable, Equatable {
   public var rehomedAt: SequenceNumber?
   /// When the client's token was issued; nil if it has none.
   public var admittedAt: Timestamp?
+  /// Stands for the client's address, for the circuit breaker.
+  public var network: String?
 
   public init(
     session: SessionNumber, participant: ParticipantID?, dialect: Dialect, since: SequenceNumber?,
-    history: String? = nil, address: String? = nil, rehomedAt: SequenceNumber? = nil, admittedAt: Timestamp? = nil
+    history: String? = nil, address: String? = nil, rehomedAt: SequenceNumber? = nil, admittedAt: Timestamp? = nil,
+    network: String? = nil
   ) {
     self.session = session
     self.participant = participant
@@ -84,6 +87,7 @@ public struct SessionOpening: Sendable, Equatable {
     self.address = address
     self.rehomedAt = rehomedAt
     self.admittedAt = admittedAt
+    self.network = network
   }
 
   /// Without positions of another history, which are invalid in this one.

@@ -6,6 +6,7 @@ struct SessionTable {
     let subscriber: any RoomSubscriber
     let dialect: Dialect
     let address: String?
+    let network: String?
     /// When the session's token was issued; nil if it has none.
     let admittedAt: Timestamp?
     /// The session's participant, once known. It never changes.
@@ -48,8 +49,8 @@ struct SessionTable {
     var change: PresenceChange?
     if entries[opening.session] != nil { change = close(opening.session) }
     entries[opening.session] = Entry(
-      subscriber: subscriber, dialect: opening.dialect, address: opening.address, admittedAt: opening.admittedAt,
-      participant: nil)
+      subscriber: subscriber, dialect: opening.dialect, address: opening.address, network: opening.network,
+      admittedAt: opening.admittedAt, participant: nil)
     if opening.dialect == .delta { deltaCount += 1 }
     if let index = subscribers.firstIndex(where: { $0 === subscriber }) {
       sessionCounts[index] += 1

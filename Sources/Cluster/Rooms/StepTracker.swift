@@ -5,14 +5,15 @@ import Synchronization
 /// Knows for which room, and why, a lane runs the rules. Another thread asks when the lane has crashed or hangs.
 final class StepTracker<Logic: RoomLogic>: Sendable {
   private enum Work {
-    case operation(Mailbox<Logic>.Mail, RoomID, TenantID?)
+    /// With all sessions, because looking up its own would cost each operation more.
+    case operation(Mailbox<Logic>.Mail, RoomID, TenantID?, [SessionNumber: SessionTable.Entry])
     case other(RoomStep, RoomID)
   }
 
   /// A part of the current step that is blamed instead of it. Indirect, because few steps have one.
   private indirect enum Part {
-    case view(ParticipantID, RoomMachine<Logic>)
-    case replay(Logic.Event)
+    case viewer(RoomStep.Cause, ParticipantID, RoomMachine<Logic>)
+    case replay(Logic.Event, RoomStep.Scope)
   }
 
   private struct State {
@@ -28,8 +29,8 @@ final class StepTracker<Logic: RoomLogic>: Sendable {
   /// Also ends the previous step. There must be no suspension until `end`.
   func begin(_ step: RoomStep, in room: RoomID) { begin(.other(step, room)) }
 
-  func begin(operation mail: Mailbox<Logic>.Mail, in room: RoomID, of tenant: TenantID?) {
-    begin(.operation(mail, room, tenant))
+  func begin(operation mail: Mailbox<Logic>.Mail, in room: RoomID, of tenant: TenantID?, among sessions: SessionTable) {
+    begin(.operation(mail, room, tenant, sessions.entries))
   }
 
   private func begin(_ work: Work) { state.withLock { ($0.count, $0.work) = ($0.count &+ 1, work) } }
@@ -37,11 +38,13 @@ final class StepTracker<Logic: RoomLogic>: Sendable {
   func end() { state.withLock { $0.work = nil } }
 
   /// Runs rules that concern one participant's access or view.
-  func viewing<Value>(as participant: ParticipantID?, _ machine: RoomMachine<Logic>, _ body: () -> Value) -> Value {
-    run(.view(participant ?? .anonymous, machine), body)
+  func run<Value>(
+    _ cause: RoomStep.Cause, of viewer: ParticipantID?, in machine: RoomMachine<Logic>, _ body: () -> Value
+  ) -> Value {
+    run(.viewer(cause, viewer ?? .anonymous, machine), body)
   }
 
-  func replaying(_ event: Logic.Event, _ body: () -> Void) { run(.replay(event), body) }
+  func replay(_ event: Logic.Event, for scope: RoomStep.Scope, _ body: () -> Void) { run(.replay(event, scope), body) }
 
   private func run<Value>(_ part: Part, _ body: () -> Value) -> Value {
     state.withLock { ($0.part, $0.isPartSeen) = (part, false) }
@@ -59,19 +62,23 @@ final class StepTracker<Logic: RoomLogic>: Sendable {
     switch state.work {
     case nil: return nil
     case .other(let step, let id): (room, operation, whole) = (id, nil, { step })
-    case .operation(let mail, let id, let tenant):
+    case .operation(let mail, let id, let tenant, let sessions):
       (room, operation) = (id, mail.operation)
-      whole = { mail.operation?.step(of: tenant) ?? RoomStep(.command) }
+      whole = {
+        let scope = RoomStep.Scope(
+          participant: mail.operation?.id.participant, network: mail.network(among: sessions), tenant: tenant)
+        return RoomStep(.command, type: mail.operation?.command.typeName, for: scope)
+      }
     }
     return RunningStep(number: state.count, room: room) { kind in
       var step = whole()
       // A step may be slow although each of its parts is fast.
       switch kind == .trap || state.isPartSeen ? state.part : nil {
       // If the view of a command's own sender crashes, then it is the command that has to be refused.
-      case .view(let viewer, let machine) where viewer != operation?.id.participant:
-        return (machine.step(viewedBy: viewer), nil)
-      case .replay(let event): step = RoomStep(.loading, type: Logic.typeName(of: event))
-      case .view, nil: break
+      case .viewer(let cause, let viewer, let machine) where viewer != operation?.id.participant:
+        return (RoomStep(cause, for: machine.scope(of: viewer)), nil)
+      case .replay(let event, let scope): step = RoomStep(step.cause, type: Logic.typeName(of: event), for: scope)
+      case .viewer, nil: break
       }
       return (
         step,
@@ -95,21 +102,19 @@ public struct RunningStep: Sendable {
   }
 }
 
-extension Operation {
-  func step(of tenant: TenantID?) -> RoomStep {
-    RoomStep(.command, type: command.typeName, participant: id.participant, tenant: tenant)
-  }
-}
-
 extension RoomMachine {
   /// For the steps that have no sender of their own.
-  func step(_ cause: RoomStep.Cause) -> RoomStep {
-    RoomStep(cause, participant: lastSender, tenant: Logic.tenant(of: state))
+  var scope: RoomStep.Scope {
+    RoomStep.Scope(firstSender: senders?.first, lastSender: senders?.last, tenant: Logic.tenant(of: state))
   }
 
-  func step(viewedBy participant: ParticipantID) -> RoomStep {
-    RoomStep(.view, participant: participant, isSpectator: isSpectator(participant), tenant: Logic.tenant(of: state))
+  func scope(of viewer: ParticipantID?) -> RoomStep.Scope {
+    var scope = scope
+    (scope.participant, scope.isSpectator) = (viewer ?? .anonymous, isSpectator(viewer ?? .anonymous))
+    return scope
   }
+
+  func step(_ cause: RoomStep.Cause) -> RoomStep { RoomStep(cause, for: scope) }
 }
 
 extension Mailbox.Mail {
@@ -119,6 +124,14 @@ extension Mailbox.Mail {
     case .timer: .timer
     case .request(.close, _), .presence: .presence
     case .request, .ask, .read, .passivate, .settings, .stop, .depose: .reading
+    }
+  }
+
+  func network(among sessions: [SessionNumber: SessionTable.Entry]) -> String? {
+    switch self {
+    case .request(let request, _): sessions[request.session]?.network
+    case .ask(let question, _): question.address.map(RoomStep.network)
+    default: nil
     }
   }
 

@@ -8,17 +8,17 @@ struct Protection<Rules: Room> {
 
   /// Without tokens, a client can claim the name of somebody who is admitted, or who sees more.
   var level: Logger.Level {
-    !needsToken && (CodableLogic<Rules>.hasAccessCheck || CodableEncoder<Rules>.hasViews) ? .warning : .notice
+    !needsToken && (CodableLogic<Rules>.declaresAccessCheck || CodableEncoder<Rules>.hasViews) ? .warning : .notice
   }
 
   var summary: String {
     let parts = [
       needsToken ? "--auth token is on" : "--auth token is off, so a client can claim any name",
-      CodableLogic<Rules>.hasAccessCheck
+      CodableLogic<Rules>.declaresAccessCheck
         ? "checkAccess(context:) decides who is admitted" : "no checkAccess(context:), so every client is admitted",
       CodableEncoder<Rules>.hasViews
         ? "clients get views" : "no views (not a RoomWithViews), so clients get the whole state and all events",
-      CodableLogic<Rules>.followsPresence
+      CodableLogic<Rules>.declaresPresenceChanged
         ? "presenceChanged(online:now:) is called" : "no presenceChanged(online:now:)",
     ]
     return "rules of \(Rules.self): \(parts.joined(separator: "; "))"

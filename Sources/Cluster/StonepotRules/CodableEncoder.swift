@@ -10,6 +10,7 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
   private var viewer: ParticipantID?
   /// Whether dialect `delta` gets the view, and the state in which its clients last got it.
   private var addedView: (isAdded: Bool, previous: Rules?) = (false, nil)
+  private var isWithholding = false
 
   package init(history: String) { self.history = history }
 
@@ -25,6 +26,12 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
   package func addingView(changedSince previous: Logic.State?) -> Self {
     var encoder = self
     encoder.addedView = (Self.hasViews, previous?.room)
+    return encoder
+  }
+
+  package func withholdingView() -> Self {
+    var encoder = self
+    encoder.isWithholding = true
     return encoder
   }
 
@@ -54,7 +61,7 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
       if let eventJSON { writer.field("event", json: eventJSON) }
       if let stateJSON { writer.field("state", json: stateJSON) }
       if dialect == .full { writer.field("online", online.sorted()) }
-      writer.field("error", failure.map { Self.hasViews ? Self.failureWithoutSecrets : $0 })
+      writer.field("error", failure.map { Self.hasViews ? failureWithoutSecrets : $0 })
       if !Self.hasViews || eventJSON != nil || record.participant == viewer {
         writer.field("participantId", record.participant)
         writer.field("opId", record.cause?.operation.value)
@@ -71,7 +78,7 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
       do {
         writer.field("state", json: try viewJSON(of: state.room) ?? state.json)
       } catch {
-        writer.field("error", Self.failureWithoutSecrets)
+        writer.field("error", failureWithoutSecrets)
       }
       writer.field("online", online.sorted())
       writer.field("seq", head.number)
@@ -80,19 +87,22 @@ package struct CodableEncoder<Rules: Room>: RoomEncoder {
   }
 
   /// An encoder's error may quote the state.
-  private static var failureWithoutSecrets: String {
-    "a state, event or view cannot be encoded as JSON, or is too large"
+  private var failureWithoutSecrets: String {
+    isWithholding
+      ? RefusalNotice.stepPaused.message : "a state, event or view cannot be encoded as JSON, or is too large"
   }
 
   /// Nil if the room has no views.
   private func viewJSON(of room: Rules) throws -> [UInt8]? {
-    try (room as? any RoomWithViews).map { try RoomJSON.encode($0.view(for: viewer?.nameForRules ?? "")) }
+    if isWithholding { throw RefusalNotice.stepPaused }
+    return try (room as? any RoomWithViews).map { try RoomJSON.encode($0.view(for: viewer?.nameForRules ?? "")) }
   }
 
   /// Nil if nothing has changed, or the event is hidden.
   private func json(of event: Logic.Event) throws -> [UInt8]? {
     guard let change = event.change else { return nil }
     guard let rules = Rules.self as? any RoomWithViews.Type else { return change.json }
+    if isWithholding { throw RefusalNotice.stepPaused }
     return try rules.json(of: change.value, for: viewer?.nameForRules ?? "")
   }
 

@@ -1,45 +1,25 @@
-import Foundation
 import Synchronization
 
 extension CodableLogic {
-  /// False only if the rules use the default `checkAccess`.
-  package static var hasAccessCheck: Bool {
-    Rules._AccessContext.self != Never.self
-      || !DefaultProbe.isReached(.checkAccess, of: Rules.self) {
-        // Only who answers matters, not the answer.
-        try? Rules().checkAccess(context: CommandContext(participant: "", now: .distantPast))
-      }
-  }
+  /// What the compiler has inferred; see Room+Defaults.swift.
+  package static var declaresAccessCheck: Bool { Rules._AccessContext.self != Never.self }
+  package static var declaresPresenceChanged: Bool { Rules._PresenceTime.self != Never.self }
 
-  /// False only if the rules use the default `presenceChanged`.
+  // Inference overlooks a member whose signature names an inferred type. So the server only relies on a member's absence
+  // once its default has been called.
+  package static var hasAccessCheck: Bool { declaresAccessCheck || !DefaultMember.checkAccess.isUsed(by: Rules.self) }
   package static var followsPresence: Bool {
-    Rules._PresenceTime.self != Never.self
-      || !DefaultProbe.isReached(.presenceChanged, of: Rules.self) {
-        _ = Rules().presenceChanged(online: [], now: .distantPast)
-      }
+    declaresPresenceChanged || !DefaultMember.presenceChanged.isUsed(by: Rules.self)
   }
 }
 
-/// Confirms that a type uses a default of `Room`. Inference overlooks a member whose signature names an inferred type.
-final class DefaultProbe: Sendable {
-  enum Member { case checkAccess, presenceChanged }
+/// Which types have been seen to use a default of `Room`.
+enum DefaultMember {
+  case checkAccess, presenceChanged
 
-  @TaskLocal static var current: DefaultProbe?
-  private static let results = Mutex<[Member: [ObjectIdentifier: Bool]]>([:])
+  private static let users = Mutex<[DefaultMember: Set<ObjectIdentifier>]>([:])
 
-  /// The rules may pass the call on to another type's default.
-  private let answered = Mutex<Set<ObjectIdentifier>>([])
+  func noteUse(by type: Any.Type) { Self.users.withLock { _ = $0[self, default: []].insert(ObjectIdentifier(type)) } }
 
-  func answer(for type: Any.Type) { answered.withLock { _ = $0.insert(ObjectIdentifier(type)) } }
-
-  /// The result is cached.
-  static func isReached(_ member: Member, of type: Any.Type, by call: () -> Void) -> Bool {
-    let type = ObjectIdentifier(type)
-    if let result = results.withLock({ $0[member]?[type] }) { return result }
-    let probe = DefaultProbe()
-    $current.withValue(probe, operation: call)
-    let result = probe.answered.withLock { $0.contains(type) }
-    results.withLock { $0[member, default: [:]][type] = result }
-    return result
-  }
+  func isUsed(by type: Any.Type) -> Bool { Self.users.withLock { $0[self]?.contains(ObjectIdentifier(type)) == true } }
 }

@@ -22,10 +22,10 @@ extension Room {
   public static var signalTypes: [String] { [] }
   public static func isSentToWebhook(_ event: Event) -> Bool { false }
 
-  public func checkAccess(context: some _RoomParameter) throws { DefaultProbe.current?.answer(for: Self.self) }
+  public func checkAccess(context: some _RoomParameter) throws { DefaultMember.checkAccess.noteUse(by: Self.self) }
 
   public func presenceChanged(online: Set<String>, now: some _RoomParameter) -> [Event] {
-    DefaultProbe.current?.answer(for: Self.self)
+    DefaultMember.presenceChanged.noteUse(by: Self.self)
     return []
   }
 
@@ -33,7 +33,7 @@ extension Room {
   @_disfavoredOverload public func checkAccess(context: CommandContext, _: Void = ()) throws {}
   @_disfavoredOverload public func presenceChanged(online: Set<String>, now: Date, _: Void = ()) -> [Event] { [] }
 
-  public func checkAccess(_: _WriteTheLabelContext) throws {}
+  @_disfavoredOverload public func checkAccess(_: _WriteTheLabelContext) throws {}
   // swift-format-ignore: AlwaysUseLowerCamelCase
   public func view_(for: _ConformToRoomWithViews) {}
 }

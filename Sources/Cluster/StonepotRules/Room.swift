@@ -75,7 +75,7 @@ public protocol Room: Codable, Sendable {
   @_disfavoredOverload func presenceChanged(online: Set<String>, now: _PresenceTime) -> [Event]
 
   // Nothing matches these, so the compiler warns of a member that resembles them in the extension with the conformance.
-  func checkAccess(_: _WriteTheLabelContext) throws
+  @_disfavoredOverload func checkAccess(_: _WriteTheLabelContext) throws
   // The name `view` would hide a global function, and `_view` would resemble `review`.
   // swift-format-ignore: AlwaysUseLowerCamelCase
   func view_(for: _ConformToRoomWithViews)

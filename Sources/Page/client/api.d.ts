@@ -370,7 +370,7 @@ export type PausedStep = {
   /** A cause, and the type of its command or event if it has one: `command:addItem`. */
   "step": string;
   /** For whom it is paused. */
-  "scope": "participant" | "spectators" | "tenant" | "everybody";
+  "scope": "participant" | "spectators" | "network" | "sender" | "tenant" | "everybody";
   "participantId"?: string;
   "tenantId"?: string;
   /** Only nodes of this build of the program pause it. */
@@ -381,7 +381,7 @@ export type PausedStep = {
 };
 
 /** What the room was doing. */
-export type CrashCause = "command" | "timer" | "loading" | "presence" | "reading" | "snapshot" | "view";
+export type CrashCause = "command" | "timer" | "loading" | "presence" | "reading" | "snapshot" | "access" | "view" | "history";
 
 export type RoomCrash = {
   "room": string;
@@ -393,10 +393,15 @@ export type RoomCrash = {
   "cause": CrashCause;
   /** Of the command, or of the event that was replayed. */
   "type"?: string;
-  /** The command's sender, or whose view it was. Otherwise the room's last sender. */
+  /** The command's sender, or whose access or view it was. */
   "participantId"?: string;
   /** Whether the view's participant had sent no command. */
   "isSpectator"?: boolean;
+  /** A short hash of the sender's address. */
+  "network"?: string;
+  /** For other steps than commands: of the commands that the room remembered. */
+  "firstSender"?: string;
+  "lastSender"?: string;
   "tenantId"?: string;
   /** The build whose circuit breaker counts this crash. */
   "build"?: string;

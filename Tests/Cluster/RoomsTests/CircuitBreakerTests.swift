@@ -8,11 +8,13 @@ private let (ann, ben) = (ParticipantID("ann"), ParticipantID("ben"))
 
 /// A crash for each step, each in a room of its own.
 private func crashes(
-  _ steps: [RoomStep], kind: RoomCrash.Kind = .trap, node: String = "n", build: String? = "", hoursApart: Int64 = 0
+  _ steps: [RoomStep], kind: RoomCrash.Kind = .trap, node: String = "n", build: String? = "", hoursApart: Int64 = 0,
+  after hours: Int64 = 0
 ) -> [RoomCrash] {
   steps.enumerated().map { index, step in
     RoomCrash(
-      room: room("broken\(index)"), node: NodeID(node), at: Timestamp(millis: Int64(index) * hoursApart * 3_600_000),
+      room: room("broken\(index)"), node: NodeID(node),
+      at: Timestamp(millis: (hours + Int64(index) * hoursApart) * 3_600_000),
       kind: kind, step: step, build: build)
   }
 }
@@ -20,7 +22,14 @@ private func crashes(
 private func thrice(_ step: RoomStep) -> [RoomStep] { [step, step, step] }
 
 private func command(_ type: String, by sender: ParticipantID = ann, of tenant: TenantID? = nil) -> RoomStep {
-  RoomStep(.command, type: type, participant: sender, tenant: tenant)
+  RoomStep(.command, type: type, for: .init(participant: sender, tenant: tenant))
+}
+
+/// Each has another id, as in orders.
+private func guests(from networks: [String]) -> [RoomStep] {
+  networks.enumerated().map {
+    RoomStep(.command, type: "play", for: .init(participant: ParticipantID("\($0)"), network: $1, tenant: "t"))
+  }
 }
 
 extension House {
@@ -43,18 +52,27 @@ struct CircuitBreakerTests {
   @Test("Crashes in three rooms pause their kind of step, for as few as would have prevented them")
   func pauses() {
     let (play, timer) = (command("play"), RoomStep(.timer))
-    let spectators = ["a", "b", "c"].map { RoomStep(.view, participant: ParticipantID($0), isSpectator: true) }
+    let spectators = ["a", "b", "c"].map {
+      RoomStep(.view, for: .init(participant: ParticipantID($0), isSpectator: true))
+    }
     let cases: [([RoomCrash], [String])] = [
       (crashes([play, play]) + crashes([play, play], node: "m"), []),
       (crashes(thrice(play)), ["command:play participant"]),
       (crashes(thrice(play) + [command("play", by: ben)]), ["command:play everybody"]),
       (crashes([ann, ben, ann].map { command("play", by: $0, of: "t") }), ["command:play tenant"]),
+      (crashes(guests(from: ["a", "a", "a"])), ["command:play network"]),
+      (crashes(guests(from: ["a", "a", "a", "b"])), ["command:play tenant"]),
       (crashes([play, play, command("deal")]), []),
       (crashes(["a", "b", "c", "d"].map { command($0) }), ["command participant"]),
       (crashes(thrice(play) + [command("deal"), timer]), ["command:play participant"]),
       (crashes(thrice(command("a/é \u{1B}"))), ["command:a____ participant"]),
       (crashes(spectators), ["view spectators"]),
-      (crashes(spectators + [RoomStep(.view, participant: ann)]), ["view everybody"]),
+      (crashes(spectators + [RoomStep(.view, for: .init(participant: ann))]), ["view everybody"]),
+      (
+        crashes([ann, ben, ann].map { RoomStep(.view, for: .init(participant: $0, lastSender: ben)) }), ["view sender"]
+      ),
+      ((0..<3).flatMap { crashes([timer, timer], node: "\($0)") }.dropLast(), ["timer everybody"]),
+      (crashes([command("play", by: ben)]) + crashes(thrice(play), after: 24), ["command:play participant"]),
       (crashes(thrice(timer), kind: .timeout), ["timer everybody"]),
       (crashes(thrice(timer), hoursApart: 11), ["timer everybody"]),
       (crashes(thrice(timer), hoursApart: 12), []),
@@ -65,7 +83,7 @@ struct CircuitBreakerTests {
     ]
     for (index, (crashes, expected)) in cases.enumerated() {
       let pauses = PausedStep.all(after: crashes, now: Timestamp(millis: 100_000))
-      #expect(pauses.map { "\($0.name) \($0.scope.name)" } == expected, "case \(index)")
+      #expect(pauses.map { "\($0.name) \($0.scope.summary.name)" } == expected, "case \(index)")
     }
     let running = ["n", "m"].flatMap { crashes(thrice(timer), kind: .stall, node: $0) }
     #expect(PausedStep.all(after: running, now: Timestamp(millis: 29_000)) == [])
@@ -111,26 +129,28 @@ struct CircuitBreakerTests {
     }
   }
 
-  @Test("Paused snapshots are left out, and paused loading only closes rooms that would replay that type of event")
+  @Test("Paused snapshots are left out, and paused loading only closes rooms that would replay such an event")
   func loading() async throws {
     try await withHouse { house async throws in
       #expect(await house.connect(ward).ask(.add(1), "a") == "ack a 1")
       #expect(await house.connect(room("other")).ask(.join, "j") == "ack j 1")
+      #expect(await house.connect(room("other")).ask(.add(1), by: "ben", "b") == "ack b 2")
       try await house.crash(inThreeRoomsAt: RoomStep(.snapshot))
       try await house.restart()
       #expect(try await house.store.load(ward)?.snapshot == nil)
-      try await house.crash(inThreeRoomsAt: RoomStep(.loading, type: "added"))
+      try await house.crash(inThreeRoomsAt: RoomStep(.loading, type: "added", for: .init(lastSender: ann)))
       #expect(await house.registry.read(ward) == .refused(.stepPaused))
-      #expect(await house.connect(room("other")).ask(.add(1), "a") == "ack a 2")
+      #expect(await house.connect(room("other")).ask(.add(1), "a") == "ack a 3")
     }
   }
 
-  @Test("Paused reading refuses only rooms whose last command is from the sender of the crashed ones")
+  @Test("Paused reading refuses only the rooms of the one sender of the crashed ones, and none that they visit")
   func reading() async throws {
     try await withHouse { house async throws in
       #expect(await house.connect(ward).ask(.add(1), "a") == "ack a 1")
       #expect(await house.connect(room("other")).ask(.add(1), by: "ben", "b") == "ack b 1")
-      try await house.crash(inThreeRoomsAt: RoomStep(.reading, participant: ann))
+      #expect(await house.connect(room("other")).ask(.add(1), "a") == "ack a 2")
+      try await house.crash(inThreeRoomsAt: RoomStep(.reading, for: .init(firstSender: ann, lastSender: ann)))
       #expect(await house.registry.read(ward) == .refused(.stepPaused))
       #expect(await house.registry.ask(RoomQuestion(), of: ward) == .refused(.stepPaused))
       #expect(await house.registry.read(room("other")) != .refused(.stepPaused))

@@ -20,7 +20,7 @@ private func crash(
 private func crash(viewOf name: String, isSpectator: Bool = false) -> RoomCrash {
   RoomCrash(
     room: ward, node: NodeID("n"), at: Timestamp(millis: 0), kind: .trap,
-    step: RoomStep(.view, participant: ParticipantID(name), isSpectator: isSpectator))
+    step: RoomStep(.view, for: .init(participant: ParticipantID(name), isSpectator: isSpectator)))
 }
 
 @Suite("Quarantine", .guarded)
@@ -53,7 +53,7 @@ struct QuarantineTests {
       let refused = QuarantineStatus(crashes, now: Timestamp(millis: 100_000)).map { status in
         [
           status.isSetAside ? "room" : nil, status.command.map(String.init),
-          status.refusesSpectators ? "spectators" : nil,
+          status.pausedForSpectators.isEmpty ? nil : "spectators",
         ]
         .compactMap(\.self) + status.viewers.map(\.value).sorted()
       }

@@ -107,7 +107,8 @@ struct SecretsTests {
     }
   }
 
-  @Test("a participant whose view crashes is refused, and after a second spectator all spectators are")
+  @Test(
+    "a participant whose view crashes is refused, and after a second spectator the others get no view until they play")
   func crashedViews() async throws {
     try await ClubHouse<DiscreetClub>.run { club in
       try await club.apply(.admitted("ben"), .admitted("chen"), .admitted("eva"))
@@ -116,12 +117,32 @@ struct SecretsTests {
         try await club.house.crashes.save(
           RoomCrash(
             room: club.id, node: NodeID("\(index)"), at: club.house.time.now(), kind: .trap,
-            step: RoomStep(.view, participant: ParticipantID(name), isSpectator: true)))
+            step: RoomStep(.view, for: .init(participant: ParticipantID(name), isSpectator: true))))
         for _ in 0..<5 { await club.registry.pollQuarantine() }
         try await club.apply(.recoded("\(index)"))
-        #expect([host, ben, eva].map(\.isOpen) == [true, index < 1, index < 2])
+        #expect([host, ben, eva].map(\.isOpen) == [true, index < 1, true])
       }
       #expect(await club.read(as: "ben").hasPrefix("view_quarantined"))
+      #expect(await club.read(as: "eva").hasPrefix("step_paused"))
+      #expect(eva.fields("state").last as? [String] == ["1"])
+      #expect(eva.fields("error").count == 1)
+      try await club.send(.apply(events: []), by: "eva")
+      #expect(eva.fields("state").last as? [String] == ["2"])
+    }
+  }
+
+  @Test(
+    "after a crash in replaying for a client that resumes, such clients get the state, and the room is not set aside")
+  func crashedHistory() async throws {
+    try await ClubHouse<OpenClub>.run { club in
+      try await club.apply(.recoded("first"))
+      for node in ["a", "b"] {
+        try await club.house.crashes.save(
+          RoomCrash(room: club.id, node: NodeID(node), at: club.house.time.now(), kind: .trap, step: RoomStep(.history))
+        )
+      }
+      try await club.restart()
+      #expect(await club.connect("host", since: 0).fields("state").count == 1)
     }
   }
 }

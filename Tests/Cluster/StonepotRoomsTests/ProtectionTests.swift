@@ -6,7 +6,7 @@ import Testing
 
 struct ProtectionTests {
   private func features<Rules: Room>(of _: Rules.Type) -> [Bool] {
-    [CodableLogic<Rules>.hasAccessCheck, CodableLogic<Rules>.followsPresence]
+    [CodableLogic<Rules>.declaresAccessCheck, CodableLogic<Rules>.declaresPresenceChanged]
   }
 
   @Test("A type's own members are found without calling them")
@@ -21,8 +21,12 @@ struct ProtectionTests {
     #expect(features(of: NearMiss.self) == [false, false])
   }
 
-  @Test("A member that inference overlooks is found, also if it calls another type's default")
-  func overlooked() { #expect(features(of: Inferred.self) == [false, true]) }
+  @Test("A member that inference overlooks is still served, also if it calls another type's default")
+  func overlooked() throws {
+    try RoomTester<Inferred>().connect("asha")
+    #expect(!CodableLogic<Inferred>.hasAccessCheck)
+    #expect(CodableLogic<Inferred>.followsPresence)
+  }
 
   @Test("A call reaches the type's own member, or else the default")
   func calls() throws {

@@ -44,7 +44,8 @@ struct RecordStoreTests {
       let id = OperationID(participant: ParticipantID("आशा"), value: "1")
       return RoomCrash(
         room: try #require(RoomID(room)), node: NodeID(node), at: Timestamp(millis: millis), kind: kind,
-        step: RoomStep(.command, type: "add", participant: id.participant, isSpectator: true, tenant: "t"),
+        step: RoomStep(
+          .command, type: "add", for: .init(participant: id.participant, isSpectator: true, network: "n", tenant: "t")),
         command: RoomCrash.Command(operation: id, fingerprint: .max, summary: "'\"\u{0}"), build: "b")
     }
     let all = try [("a_", "n"), ("a_", "m"), ("ab", "n"), ("a_b", "n"), ("A_", "n")].enumerated()

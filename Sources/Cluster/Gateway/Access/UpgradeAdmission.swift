@@ -6,6 +6,7 @@ import NIOCore
 import NIOHTTP1
 package import RoomCore
 import Rooms
+import Store
 
 /// The purpose of a WebSocket.
 enum UpgradeTarget: Sendable {
@@ -92,7 +93,8 @@ struct UpgradeAdmission: Sendable {
     let dialect: Dialect = query["v"] == "2" || protocols.contains(Subprotocol.delta) ? .delta : .full
     let since = query["since"].flatMap { Int64($0) }.flatMap { $0 >= 0 ? SequenceNumber($0) : nil }
     var stranger = RoomEntry(
-      room: room, dialect: dialect, since: since, history: query["history"], identity: nil, address: client)
+      room: room, dialect: dialect, since: since, history: query["history"], identity: nil, address: client,
+      network: client.map(RoomStep.network))
     if hub.settings.sampler != nil { stranger.trace = TraceParent(head.headers["traceparent"].joined(separator: ",")) }
     let tokens = hub.settings.tokens
     if tokens == nil {

@@ -114,7 +114,8 @@ struct QuarantineRoutes: Sendable {
     let (room, slot) = (crashed.room, Slot(of: crashed.room))
     guard crashed.status.isSetAside else {
       let refused = crashed.status.command == nil ? "only has views refused" : "only has a command refused"
-      let state = crashed.status.isOnlySuspected ? "is only suspected" : refused
+      let suspected = crashed.crashes.count == 1 ? "has crashed only one node" : "is only suspected"
+      let state = crashed.status.isOnlySuspected ? suspected : refused
       throw Problem(
         status: 409, code: "room_in_use", title: "Only a room that is set aside can be deleted",
         detail: "\(room) \(state), and is still served")
@@ -154,9 +155,9 @@ private struct CrashedRoom {
 extension PausedStep {
   fileprivate func writeFields(to writer: inout JSONWriter) {
     writer.field("step", name)
-    writer.field("scope", scope.name)
-    if case .participant(let participant) = scope { writer.field("participantId", participant) }
-    if case .tenant(let tenant) = scope { writer.field("tenantId", tenant) }
+    writer.field("scope", scope.summary.name)
+    writer.field("participantId", scope.summary.participant)
+    writer.field("tenantId", scope.tenant)
     writer.field("build", build)
     writer.field("roomCount", Set(crashes.map(\.room)).count)
     writer.field("lastCrashAt", crashes.last?.at)

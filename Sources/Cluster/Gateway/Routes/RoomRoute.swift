@@ -91,6 +91,8 @@ struct RoomEntry: Sendable {
   var identity: TokenIdentity?
   /// Nil if the client has a token.
   var address: String?
+  /// For the circuit breaker, also with a token.
+  var network: String?
   /// The upgrade's `traceparent`, for operations without their own.
   var trace: TraceParent?
   /// Who a client without a token says it is.

@@ -79,7 +79,8 @@ package final class RoomSession: WebSocketApplication {
     guard let fanOut else { return }
     let opening = SessionOpening(
       session: number, participant: participant, dialect: entry.dialect, since: feed.hasBegun ? nil : entry.since,
-      history: entry.history, address: entry.address, rehomedAt: seen, admittedAt: entry.identity?.issuedAt)
+      history: entry.history, address: entry.address, rehomedAt: seen, admittedAt: entry.identity?.issuedAt,
+      network: entry.network)
     owner = hub.link.open(opening, in: room, from: fanOut)
   }
 

@@ -180,7 +180,7 @@ extension SessionOpening {
       ? nil : try reader.optional { (reader) throws(BinaryError) in Timestamp(millis: try reader.signed()) }
     self.init(
       session: session, participant: participant, dialect: dialect, since: since, address: address,
-      rehomedAt: isRehomed ? seen ?? .zero : nil, admittedAt: admittedAt)
+      rehomedAt: isRehomed ? seen ?? .zero : nil, admittedAt: admittedAt, network: reader.trailingName())
   }
 }
 

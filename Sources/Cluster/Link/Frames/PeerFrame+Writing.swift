@@ -293,6 +293,7 @@ extension RoomRequest<AnyCommand> {
       writer.write(opening.rehomedAt != nil)
       writer.write(opening.rehomedAt)
       writer.write(optional: opening.admittedAt) { $0.write(signed: $1.millis) }
+      if opening.network != nil { writer.write(name: opening.network, &bounds) }
     case .operation(let operation, _, let opId):
       begin(.operation)
       writer.write(ordinal)

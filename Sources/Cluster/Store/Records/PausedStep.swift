@@ -6,18 +6,11 @@ public import RoomCore
 /// from the stored crashes, and so is the same on all nodes. It has the narrowest scope that would have prevented all of
 /// them, and widens when a step outside of that scope crashes, too.
 public struct PausedStep: Sendable, Equatable {
-  public enum Scope: Sendable, Equatable {
-    case participant(ParticipantID)
-    case spectators
-    case tenant(TenantID)
-    case everybody
-  }
-
   public let build: String
   public let cause: RoomStep.Cause
   /// Nil for all types.
   public let type: String?
-  public let scope: Scope
+  public let scope: RoomStep.Scope
   public let crashes: [RoomCrash]
 
   /// Such as `timer` or `command:play`.
@@ -27,6 +20,8 @@ public struct PausedStep: Sendable, Equatable {
   private static let roomsForOneType = 3
   /// The same for steps of different types: the bug may be in what they share, or clients may invent types.
   private static let roomsForAllTypes = 4
+  /// Two rooms are enough after this many crashes of one type, as when the views of many participants crash in each.
+  private static let maxCrashes = 5
   private static let window = Duration.seconds(24 * 3600)
   /// A slow step that ends deletes its stall. Those that are older than this have lost their node.
   private static let minStallAge = Duration.seconds(30)
@@ -45,47 +40,18 @@ public struct PausedStep: Sendable, Equatable {
     }.sorted { ($0.name, $0.build) < ($1.name, $1.build) }
   }
 
-  /// - Parameter crashes: of one build and cause, oldest first.
-  private init?(_ crashes: [RoomCrash], type: String?, minRooms: Int) {
-    guard let first = crashes.first, let build = first.build, Self.span(crashes, minRooms: minRooms) else { return nil }
-    let scopes: [Scope?] = [
-      first.step.participant.map { .participant($0) }, .spectators, first.step.tenant.map { .tenant($0) },
-    ]
-    scope = scopes.compactMap(\.self).first { scope in crashes.allSatisfy { scope.includes($0.step) } } ?? .everybody
-    (self.build, self.cause, self.type, self.crashes) = (build, first.cause, type, crashes)
-  }
-
-  /// Whether so many rooms have crashed within the window.
-  private static func span(_ crashes: [RoomCrash], minRooms: Int) -> Bool {
-    var latest: [RoomID: Timestamp] = [:]
-    return crashes.contains { crash in
-      latest[crash.room] = crash.at
-      latest = latest.filter { crash.at < $0.value.advanced(by: window) }
-      return latest.count >= minRooms
+  /// - Parameter all: the crashes of one build and cause, oldest first.
+  private init?(_ all: [RoomCrash], type: String?, minRooms: Int) {
+    var start = all.startIndex
+    let isTripped = all.indices.contains { end in
+      while all[start].at.advanced(by: Self.window) <= all[end].at { start += 1 }
+      let rooms = Set(all[start...end].map(\.room)).count
+      return rooms >= minRooms || (type == all[end].step.type && rooms > 1 && end - start + 1 >= Self.maxCrashes)
     }
-  }
-
-  public func applies(to step: RoomStep) -> Bool {
-    step.cause == cause && (type == nil || step.type == type) && scope.includes(step)
-  }
-}
-
-extension PausedStep.Scope {
-  public var name: String {
-    switch self {
-    case .participant: "participant"
-    case .spectators: "spectators"
-    case .tenant: "tenant"
-    case .everybody: "everybody"
-    }
-  }
-
-  fileprivate func includes(_ step: RoomStep) -> Bool {
-    switch self {
-    case .participant(let participant): step.participant == participant
-    case .spectators: step.isSpectator
-    case .tenant(let tenant): step.tenant == tenant
-    case .everybody: true
-    }
+    guard isTripped, let build = all[start].build else { return nil }
+    // An older crash by somebody else must not widen it.
+    crashes = Array(all[start...])
+    scope = crashes.reduce(all[start].step.scope) { $0.widened(toInclude: $1.step.scope) }
+    (self.build, self.cause, self.type) = (build, all[start].cause, type)
   }
 }

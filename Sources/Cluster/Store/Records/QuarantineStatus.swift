@@ -6,12 +6,14 @@ public struct QuarantineStatus: Sendable, Equatable {
   public private(set) var isSetAside = false
   /// The fingerprint of a command that is refused.
   public private(set) var command: UInt64?
-  /// Participants who are refused, because their view crashes.
+  /// Participants who are refused, because checking their access or making their view crashes.
   public private(set) var viewers: Set<ParticipantID> = []
-  /// There may be any number of spectators, so after two of them all are refused.
-  public private(set) var refusesSpectators = false
+  /// There may be any number of spectators. So after crashes for two of them, these steps are taken for none.
+  public private(set) var pausedForSpectators: Set<RoomStep.Cause> = []
+  /// Whether clients whose access to missed events is not known get the state instead.
+  public private(set) var skipsHistory = false
 
-  /// Whether nothing is refused: one crash may have been chance.
+  /// Whether nobody is refused anything: one crash may have been chance.
   public var isOnlySuspected: Bool { !isSetAside && command == nil && viewers.isEmpty }
 
   /// A stall only counts for so long: its node may have been killed for another reason.
@@ -30,21 +32,19 @@ public struct QuarantineStatus: Sendable, Equatable {
     }
     if counted.isEmpty { return nil }
 
-    let views = counted.filter { $0.cause == .view }.map(\.step)
+    skipsHistory = counted.contains { $0.cause == .history }
+    let views = counted.map(\.step).filter(\.cause.hasViewer)
     if views.count > 1 {
-      viewers = Set(views.compactMap(\.participant))
-      let spectators = Set(views.filter(\.isSpectator).compactMap(\.participant))
-      refusesSpectators = spectators.count > 1
+      viewers = Set(views.compactMap(\.scope.participant))
+      let ofSpectators = views.filter(\.scope.isSpectator)
+      let spectators = Set(ofSpectators.compactMap(\.scope.participant))
+      if spectators.count > 1 { pausedForSpectators = Set(ofSpectators.map(\.cause)) }
       isSetAside = viewers.count - spectators.count > Self.maxRefusedPlayers
     }
-    let fingerprints = counted.filter { $0.cause != .view }.map(\.command?.fingerprint)
+    let fingerprints = counted.filter { !$0.cause.hasViewer && $0.cause != .history }.map(\.command?.fingerprint)
     if fingerprints.count > 1 {
       if Set(fingerprints).count == 1 { command = fingerprints[0] }
       if command == nil { isSetAside = true }
     }
-  }
-
-  public func refuses(_ view: RoomStep) -> Bool {
-    view.participant.map(viewers.contains) == true || (refusesSpectators && view.isSpectator)
   }
 }

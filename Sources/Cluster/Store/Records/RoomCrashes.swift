@@ -43,34 +43,6 @@ public struct RoomCrash: Sendable, Equatable {
   public var cause: RoomStep.Cause { step.cause }
 }
 
-/// One call of a room's rules, by what it has in common with calls in other rooms.
-public struct RoomStep: Sendable, Equatable {
-  /// What the room was doing. The words are stored.
-  public enum Cause: String, Sendable {
-    case command, timer, loading, presence, reading, snapshot
-    /// Checking one participant's access, or making their view.
-    case view
-  }
-
-  public let cause: Cause
-  /// The type of the command, or of the event that was replayed in loading.
-  public let type: String?
-  /// Who has sent the command, or whose view it is. For other steps, the sender of the room's last command.
-  public let participant: ParticipantID?
-  /// For a view: whether its participant has sent none of the commands that the room remembers.
-  public let isSpectator: Bool
-  public let tenant: TenantID?
-
-  /// - Parameter type: a client may have invented it, so it is cut and kept to the characters of a room's name.
-  public init(
-    _ cause: Cause, type: String? = nil, participant: ParticipantID? = nil, isSpectator: Bool = false,
-    tenant: TenantID? = nil
-  ) {
-    (self.cause, self.participant, self.isSpectator, self.tenant) = (cause, participant, isSpectator, tenant)
-    self.type = type.map { String($0.unicodeScalars.prefix(64).map { RoomID("\($0)") == nil ? "_" : Character($0) }) }
-  }
-}
-
 /// Keeps crashes for the next owner of their room. There is at most one for each room and run of a node.
 public protocol CrashStore: Sendable {
   /// Oldest first.
@@ -129,9 +101,12 @@ extension RoomCrash {
     writer.field("kind", kind.rawValue)
     writer.field("cause", cause.rawValue)
     writer.field("type", step.type)
-    writer.field("participantId", command?.operation.participant ?? step.participant)
-    if step.isSpectator { writer.field("isSpectator", true) }
-    writer.field("tenantId", step.tenant)
+    writer.field("participantId", command?.operation.participant ?? step.scope.participant)
+    if step.scope.isSpectator { writer.field("isSpectator", true) }
+    writer.field("network", step.scope.network)
+    writer.field("firstSender", step.scope.firstSender)
+    writer.field("lastSender", step.scope.lastSender)
+    writer.field("tenantId", step.scope.tenant)
     writer.field("build", build)
     guard let command else { return }
     writer.field("opId", command.operation.value)
@@ -144,13 +119,15 @@ extension RoomCrash {
   static func read(from reader: inout JSONReader) throws(JSONError) -> RoomCrash {
     try reader.storedObject { object throws(JSONError) in
       guard let room = RoomID(try object.required("room") as String) else { throw object.failure("room is no name") }
-      let step = try RoomStep(
-        RoomStep.Cause(rawValue: object.required("cause")) ?? .loading, type: object.optional("type"),
+      let scope = try RoomStep.Scope(
         participant: object.optional("participantId"), isSpectator: object.optional("isSpectator") ?? false,
-        tenant: object.optional("tenantId"))
+        network: object.optional("network"), firstSender: object.optional("firstSender"),
+        lastSender: object.optional("lastSender"), tenant: object.optional("tenantId"))
+      let step = try RoomStep(
+        RoomStep.Cause(rawValue: object.required("cause")) ?? .loading, type: object.optional("type"), for: scope)
       var command: Command?
       if let fingerprint = (try object.optional("fingerprint") as String?).flatMap({ UInt64($0, radix: 16) }) {
-        guard let sender = step.participant else { throw object.missing("participantId") }
+        guard let sender = scope.participant else { throw object.missing("participantId") }
         command = try Command(
           operation: OperationID(participant: sender, value: object.required("opId")),
           fingerprint: fingerprint, summary: object.required("command"))

@@ -51,7 +51,9 @@ struct DocumentTests {
         in: directory, on: .sqlite, count: 2,
         arguments: [
           "--auth", "token", "--token-secret", Self.secret, "--token-keys", keys.path, "--admin-token", Self.token,
-          "--payment-servers", "stripe=\(provider.url(""))", "--transcription-url", provider.url("/v1"),
+          // The requests without a key come faster than the default rate, on a fast machine.
+          "--key-rate", "100000", "--payment-servers", "stripe=\(provider.url(""))", "--transcription-url",
+          provider.url("/v1"),
         ])
       let port = cluster.nodes[0].port
       var caller = try await DocumentCaller(port, token: Self.token)
@@ -534,7 +536,8 @@ struct DocumentTests {
       try await store.save(
         RoomCrash(
           room: try #require(RoomID(name)), node: NodeID(node), at: Timestamp(millis: 1), kind: .trap,
-          step: RoomStep(command == nil ? .timer : .command, type: command?.summary, tenant: "t"), command: command,
+          step: RoomStep(command == nil ? .timer : .command, type: command?.summary, for: .init(tenant: "t")),
+          command: command,
           build: "b"))
     }
     await store.close()
