@@ -1,9 +1,13 @@
 // `Session` behind the interface of driver.js, in Node with the package `ws`.
 
+import { webcrypto } from "node:crypto";
 import { createRequire } from "node:module";
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { Session } from "../../Sources/Page/client/session.js";
+
+// Debian 12 has Node 18, where it is no global.
+globalThis.crypto ??= webcrypto;
 
 const [url, participantId, needsToken] = process.argv.slice(2);
 const print = (line) => console.log(JSON.stringify(line));
