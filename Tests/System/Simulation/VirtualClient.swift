@@ -37,6 +37,7 @@ final class VirtualClient: @unchecked Sendable {
   /// From then on it only adds the dish that traps, each time with a new id.
   var poisonsFrom: Int64?
   private var hasMetQuarantine = false
+  private var isInFaultyRoom: Bool { cluster.hasFaultyRooms && poisonsFrom != nil }
   private var awaitsQuarantine: Bool { poisonsFrom != nil && !hasMetQuarantine }
 
   /// The last known position.
@@ -129,7 +130,8 @@ final class VirtualClient: @unchecked Sendable {
   func closed(_ number: Int, code: Int?) {
     guard socket?.number == number else { return }
     cluster.note("\(id) is closed: \(code.map { "\($0)" } ?? "its gateway is gone")")
-    if code != nil, cluster.isFinishing { closings += 1 }
+    // Faulty rooms are still being loaded, and still crash their owners, after the last fault.
+    if code != nil, cluster.isFinishing, !isInFaultyRoom { closings += 1 }
     lost(number)
   }
 
@@ -143,7 +145,7 @@ final class VirtualClient: @unchecked Sendable {
 
   private func live() {
     scheduler.after(Int64(60_000_000 + chance.below(400_000_000))) { [self] in
-      guard cluster.hasFaultyRooms && poisonsFrom != nil ? awaitsQuarantine : !cluster.isFinishing || awaitsQuarantine
+      guard isInFaultyRoom ? awaitsQuarantine : !cluster.isFinishing || awaitsQuarantine
       else { return }
       if socket != nil, pending.count < Self.window { operate() }
       live()
