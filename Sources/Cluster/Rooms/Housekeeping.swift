@@ -46,7 +46,11 @@ extension RoomRegistry {
     }
   }
 
-  public func pollQuarantine() async { await quarantine.poll(owning: serves) }
+  public func pollQuarantine() async {
+    guard await quarantine.poll(owning: serves), Logic.watchesParticipants else { return }
+    // Any turn makes up for what was paused, but an idle room would take none.
+    for room in warmRooms { _ = room.mailbox.offer(.settings, now: time.now()) }
+  }
 
   public func letIdleRoomsGo() {
     let now = time.now()

@@ -14,6 +14,10 @@ final class Quarantine: Sendable {
     var crashes: [RoomID: [RoomCrash]] = [:]
     /// Of this build.
     var pauses: [PausedStep] = []
+    /// By any build.
+    var hasPausedViews = false
+    /// Whether the crashes have changed since the last poll.
+    var isChanged = false
     var polls = 0
     /// Counts claims of slots.
     var claims = 1
@@ -54,6 +58,11 @@ final class Quarantine: Sendable {
     return Restrictions(status: crashes.flatMap { QuarantineStatus($0, now: time.now()) }, pauses: pauses)
   }
 
+  /// Whether some node may withhold views of the room, also one of another build.
+  func hasPausedViews(in room: RoomID) -> Bool {
+    state.withLock { $0.hasPausedViews } || status(of: room)?.pausedForSpectators.contains(.view) == true
+  }
+
   private var pauses: [PausedStep] { state.withLock { $0.pauses } }
 
   func hasOnlyStalled(_ room: RoomID) -> Bool {
@@ -77,7 +86,9 @@ final class Quarantine: Sendable {
   }
 
   /// Notices what operators have released, and updates the metric.
-  nonisolated(nonsending) func poll(owning isOwned: (RoomID) -> Bool) async {
+  ///
+  /// - Returns: whether the crashes have changed since the last poll.
+  nonisolated(nonsending) func poll(owning isOwned: (RoomID) -> Bool) async -> Bool {
     func statuses() -> [QuarantineStatus] {
       state.withLock { Array($0.crashes.keys) }.filter(isOwned).compactMap(status).filter { !$0.isOnlySuspected }
     }
@@ -93,6 +104,7 @@ final class Quarantine: Sendable {
     commandCount.set(all.count { !$0.isSetAside && $0.command != nil })
     viewCount.set(all.count { !$0.isSetAside && !$0.viewers.isEmpty })
     pauseCount.set(pauses.count)
+    return state.withLock { exchange(&$0.isChanged, with: false) }
   }
 
   /// The room was deleted, and another may get its name.
@@ -129,8 +141,12 @@ final class Quarantine: Sendable {
   }
 
   private func adopt(_ crashes: [RoomCrash]) {
-    let (known, current) = (pauses, PausedStep.all(after: crashes, now: time.now()).filter { $0.build == build })
-    state.withLock { ($0.crashes, $0.pauses) = (Dictionary(grouping: crashes, by: \.room), current) }
+    let (all, byRoom) = (PausedStep.all(after: crashes, now: time.now()), Dictionary(grouping: crashes, by: \.room))
+    let (known, current) = (pauses, all.filter { $0.build == build })
+    state.withLock { state in
+      if byRoom != state.crashes { state.isChanged = true }
+      (state.crashes, state.pauses, state.hasPausedViews) = (byRoom, current, all.contains { $0.cause == .view })
+    }
     hasCrashes.store(!crashes.isEmpty, ordering: .releasing)
     for pause in current where !known.contains(where: { $0.name == pause.name && $0.scope == pause.scope }) {
       logger.error(

@@ -138,11 +138,14 @@ extension Room {
     let head = machine.head
     if Logic.hasAccessCheck { sessions.accessLog.add(opening.participant ?? .anonymous, at: head) }
     if let seen = opening.rehomedAt ?? opening.since, seen > head { turn.isInDoubt = true }
+    // Another node may have withheld its view. One that has missed events gets the view with them.
+    let mayLackView =
+      Encoder.hasViews && opening.rehomedAt ?? opening.since == head && environment.quarantine.hasPausedViews(in: id)
     if let seen = opening.rehomedAt {
-      goOn(from: seen, opening, for: subscriber, on: machine, in: &turn)
+      goOn(from: seen, opening, mayLackView: mayLackView, for: subscriber, on: machine, in: &turn)
       return
     }
-    if let since = opening.since, opening.dialect == .delta, .zero <= since, since <= head,
+    if let since = opening.since, !mayLackView, opening.dialect == .delta, .zero <= since, since <= head,
       head.number - since.number <= Int64(environment.settings.replayLimit)
     {
       let text = environment.encoder.resumption(
@@ -174,13 +177,14 @@ extension Room {
 
   /// Continues a session that was open at another owner. The others learn who is connected when all had time to return.
   private func goOn(
-    from seen: SequenceNumber, _ opening: SessionOpening, for subscriber: any RoomSubscriber, on machine: Machine,
+    from seen: SequenceNumber, _ opening: SessionOpening, mayLackView: Bool, for subscriber: any RoomSubscriber,
+    on machine: Machine,
     in turn: inout Turn<Logic>
   ) {
     let head = machine.head
     sessions.hasUnannouncedSessions = true
     presenceIsDue()
-    if seen == head {
+    if seen == head, !mayLackView {
       turn.say(.to(opening.session, .resuming(head: head, nil)), to: subscriber)
       turn.say(.to(opening.session, .history([], isLast: true)), to: subscriber)
     } else if opening.dialect == .delta, seen < head,

@@ -7,6 +7,7 @@ extension Room {
   func updateParticipants(of machine: inout Machine, in turn: inout Turn<Logic>) {
     guard Logic.watchesParticipants else { return }
     repeat { closeRefusedSessions(on: machine, in: &turn) } while followPresence(on: &machine, in: &turn)
+    sendWithheldViews(on: machine, in: &turn)
   }
 
   /// Why somebody may not see the room in this state; nil if they may.
@@ -28,7 +29,19 @@ extension Room {
   /// While a client's view is paused it stays connected, so that a spectator can still become a player.
   func encoder(for viewer: ParticipantID?, scope: @autoclosure () -> RoomStep.Scope) -> Encoder {
     let encoder = environment.encoder.view(for: viewer)
-    return restrictions?.isPaused(.view, for: scope()) == true ? encoder.withholdingView() : encoder
+    guard restrictions?.isPaused(.view, for: scope()) == true else { return encoder }
+    sessions.withheld.insert(viewer ?? .anonymous)
+    return encoder.withholdingView()
+  }
+
+  private func sendWithheldViews(on machine: Machine, in turn: inout Turn<Logic>) {
+    guard !sessions.withheld.isEmpty else { return }
+    let connected = sessions.withheld.intersection(sessions.viewers)
+    let resumed = connected.filter { restrictions?.isPaused(.view, for: machine.scope(of: $0)) != true }
+    sessions.withheld = connected.subtracting(resumed)
+    for (session, entry) in sessions.entries where resumed.contains(entry.participant ?? .anonymous) {
+      resync(session, on: machine, in: &turn)
+    }
   }
 
   private func closeRefusedSessions(on machine: Machine, in turn: inout Turn<Logic>) {

@@ -29,6 +29,8 @@ struct SessionTable {
   var hasUnannouncedSessions = false
   /// Whether the rules have refused somebody at an event, and their sessions have not been closed yet.
   var hasLostAccess = false
+  /// Who has got an error in place of their view, and needs the state when the pause ends.
+  var withheld: Set<ParticipantID> = []
   var accessLog = AccessLog()
 
   var isEmpty: Bool { entries.isEmpty }

@@ -132,6 +132,34 @@ struct SecretsTests {
   }
 
   @Test(
+    "a client whose view was withheld gets it when the pause is released, or at a node of another build",
+    arguments: [false, true])
+  func withheldView(isReleased: Bool) async throws {
+    try await ClubHouse<DiscreetClub>.run { club in
+      func crashes(of build: String?) async throws {
+        for name in ["a", "b", "c"] {
+          try await club.house.crashes.save(
+            RoomCrash(
+              room: room(name), node: NodeID("n"), at: club.house.time.now(), kind: .trap, step: RoomStep(.view),
+              build: build))
+        }
+        for _ in 0..<5 { await club.registry.pollQuarantine() }
+      }
+      var host = await club.connect("host")
+      try await crashes(of: "")
+      try await club.apply(.recoded("night"))
+      #expect(host.fields("state") as? [[String]] == [[""]])
+      if !isReleased { await club.registry.stop() }
+      try await crashes(of: isReleased ? nil : "earlier")
+      if !isReleased {
+        try await club.failOver()
+        host = await club.connect("host", rehomedAt: 1)
+      }
+      await club.house.until { [host] in host.fields("state").last as? [String] == ["night"] }
+    }
+  }
+
+  @Test(
     "after a crash in replaying for a client that resumes, such clients get the state, and the room is not set aside")
   func crashedHistory() async throws {
     try await ClubHouse<OpenClub>.run { club in

@@ -28,10 +28,10 @@ struct StallDetectorTests {
     #expect(findings(Array(repeating: 1, count: 9)) == [2: .stalled, 8: .timedOut])
   }
 
-  @Test("time in which a lane waits for a processor does not count")
+  @Test("a lane that mostly waits for a processor stalls later, or not at all")
   func starved() {
-    #expect(findings(Array(repeating: 1, count: 100) + [nil], share: 0.01).isEmpty)
-    #expect(findings(Array(repeating: 1, count: 33), share: 0.25) == [7: .stalled, 32: .timedOut])
+    #expect(findings(Array(repeating: 1, count: 90) + [nil], share: 0.01).isEmpty)
+    #expect(findings(Array(repeating: 1, count: 33), share: 0.125) == [8: .stalled, 13: .timedOut])
   }
 
   @Test("a thread that runs is responsible for its processor time, and one that blocks for all time")

@@ -113,7 +113,7 @@ struct QuarantineRoutes: Sendable {
   private func delete(_ crashed: CrashedRoom, in store: Storage) async throws -> Response {
     let (room, slot) = (crashed.room, Slot(of: crashed.room))
     guard crashed.status.isSetAside else {
-      let refused = crashed.status.command == nil ? "only has views refused" : "only has a command refused"
+      let refused = crashed.status.command == nil ? "only has viewers refused" : "only has a command refused"
       let suspected = crashed.crashes.count == 1 ? "has crashed only one node" : "is only suspected"
       let state = crashed.status.isOnlySuspected ? suspected : refused
       throw Problem(

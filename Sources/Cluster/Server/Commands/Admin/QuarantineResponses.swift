@@ -1,4 +1,4 @@
-private let statusNames = ["command": "command refused", "view": "views refused", "room": "room set aside"]
+private let statusNames = ["command": "command refused", "view": "viewers refused", "room": "room set aside"]
 
 /// `GET /v1/cluster/quarantine`
 struct QuarantineList: Decodable {
