@@ -1,7 +1,7 @@
 // One table of scenarios for all clients. CLIENT_DRIVER names the Swift client's program.
 
 import assert from "node:assert/strict";
-import { Deployment, signToken, TEST_ROOMS, VOTE } from "./deployment.js";
+import { Deployment, signToken, TEST_ROOMS, until, VOTE } from "./deployment.js";
 import { Driver } from "./driver.js";
 import { Proxy } from "./proxy.js";
 
@@ -144,6 +144,22 @@ const scenarios = {
     const results = await Promise.all(ids.map((id) => client.result(id)));
     assert.deepEqual(results, [notApplied("not_open"), { seq: 1 }, { seq: 2 }]);
     assert.deepEqual((await site.get(0, ROOM)).state.votes, { asha: ["pizza"] });
+  },
+
+  async "a client that the circuit breaker keeps out comes back after the release"({ site, connect }) {
+    site.env = { RULES: "table" };
+    await site.start(0, ["serve", "--admin-token", SECRET]);
+    for (const number of [1, 2, 3]) {
+      await site.text(0, `parties/main/room${number}?participantId=intruder${number}`);
+      await until(() => site.crashes.length === number);
+      await site.ready(0);
+    }
+    const client = connect();
+    const id = client.send("keep", { secrets: ["ace"] });
+    await client.until(() => client.status === "offline");
+    const options = { method: "POST", headers: { authorization: `Bearer ${SECRET}` } };
+    assert.equal((await fetch(site.url(0, "v1/cluster/paused-steps/access/release"), options)).status, 204);
+    assert((await client.result(id)).seq);
   },
 
   async "closing ends all commands, and tells which may have been applied"({ site, proxy, connect }) {

@@ -64,6 +64,9 @@ struct ClientMachine<State: Decodable> {
     case ended(Rejection)
   }
 
+  /// A pause ends when an operator acts, and healthy rooms must then go on by themselves.
+  private static var pausedCode: String { "step_paused" }
+
   private var source: StateSource<State>
   private var queue: CommandQueue
   private var phase = Phase.waiting(until: .zero)
@@ -153,7 +156,7 @@ struct ClientMachine<State: Decodable> {
     case .refused(let rejection): return refuse(rejection)
     case .closed(let code):
       reason = "the server closed the connection with \(code)"
-      if code == 1008, let lastError { return refuse(lastError) }
+      if code == 1008, let lastError, lastError.code != Self.pausedCode { return refuse(lastError) }
       // These mean that the same messages would fail again.
       if [1002, 1007, 1009].contains(code) { return refuse(Rejection("closed", reason)) }
     case .notUpgraded(let status, let body, let retryAfter):
@@ -161,7 +164,9 @@ struct ClientMachine<State: Decodable> {
       // Without a code it is a proxy's response, which may change.
       guard let problem = try? JSONTree(parsing: body), let code = problem["code"]?.text else { break }
       let message = (problem["detail"] ?? problem["title"])?.text ?? reason
-      if (400..<500).contains(status), status != 408, status != 429 { return refuse(Rejection(code, message)) }
+      if (400..<500).contains(status), status != 408, status != 429, code != Self.pausedCode {
+        return refuse(Rejection(code, message))
+      }
       reason += ", \(code): \(message)"
     }
     let backoff = min(Limits.firstBackoff * (1 << min(failures, 16)), Limits.maxBackoff)

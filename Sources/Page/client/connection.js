@@ -237,7 +237,8 @@ async function reason(door) {
     const problem = response.ok ? undefined : await response.json();
     if (!problem?.code || problem.code === "room_not_found") return undefined;
     const pause = Number(response.headers.get("retry-after") ?? 0) * 1000;
-    const isFinal = response.status < 500 && response.status !== 429;
+    // A pause ends when an operator acts, and healthy rooms must then go on by themselves.
+    const isFinal = response.status < 500 && response.status !== 429 && problem.code !== "step_paused";
     return { code: problem.code, message: problem.detail ?? problem.title, isFinal, pause };
   } catch {
     return undefined;

@@ -124,11 +124,7 @@ export class OrderPage {
       if (session.isOut || refusal?.code === "removed") return this.#putOut();
       this.#state.hidden = status === "online";
       /** @type {Record<string, string>} */
-      const known = {
-        unauthorized: words.askForLink,
-        room_quarantined: words.quarantined,
-        step_paused: words.quarantined,
-      };
+      const known = { unauthorized: words.askForLink, room_quarantined: words.quarantined };
       const why = refusal && (known[refusal.code] ?? `${words.refused}: ${refusal.message}`);
       write(this.#state, why ?? (navigator.onLine ? words.comingBack : words.offline));
       const { path, letsGuestsBegin } = session.restaurant;

@@ -83,6 +83,7 @@ struct Table: RoomWithViews {
   var weights: [String: Double] = [:]
 
   func checkAccess(context: CommandContext) throws {
+    precondition(!context.participant.hasPrefix("intruder"), "the access check traps")
     if banned.contains(context.participant) { throw Rejection("banned", "not in \(context.room)") }
     if seats.count == 2, !seats.contains(context.participant) {
       throw Rejection("full", String(repeating: "ü", count: 600))
