@@ -169,7 +169,9 @@ def test_an_auction_keeps_its_seats_and_secrets_through_a_failover(website, clus
         expect(one.page.get_by_role("listitem").filter(has_text="sealed")).to_have_count(4)
         count = len(one.received)
         one.listen("&since=0")
-        until(functools.partial(one.has_received, '"closed"', after=count))
+        # Eli had no access while all seats were taken, and so gets the state in place of the events.
+        until(functools.partial(one.has_received, '"sync"' if one is eli else '"closed"', after=count))
+        assert one.has_received('"closed"', after=count) == (one is not eli)
         assert one.has_received('"resumed"', after=count)
         # Their own bid shows that the search finds what is there.
         assert one.has_received(str(BIDS[one.name]), after=count)

@@ -10,7 +10,7 @@ import Testing
   }
 
   @Test(arguments: [
-    (http(401, "unauthorized"), "unauthorized"), (http(423, "step_paused"), "step_paused"),
+    (http(401, "unauthorized"), "unauthorized"), (http(423, "room_quarantined"), "room_quarantined"),
     (.closed(code: 1009), "closed"),
   ])
   func aRefusalIsFinal(ending: Ending, code: String) throws {
@@ -27,6 +27,7 @@ import Testing
   @Test(arguments: [
     (http(404, nil), 500), (http(429, "limit_exceeded", retryAfter: 5), 5000), (http(503, "starting"), 500),
     (http(503, nil, retryAfter: 86400), 300_000), (.closed(code: 1008), 500), (.closed(code: 1012), 500),
+    (http(423, "step_paused"), 500),
   ])
   func otherEndingsAreRetried(ending: Ending, delayMillis: Int) throws {
     var client = Harness()
