@@ -12,7 +12,7 @@ import pytest
 from blackbox import Server
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [page for page in sorted(ROOT.glob("docs/*/*.md")) if "```sh\n" in page.read_text()]
+PAGES = [page for page in sorted(ROOT.glob("docs/**/*.md")) if "```sh\n" in page.read_text()]
 # The one page that shows all output.
 SESSION = ROOT / "docs/integrate/example-session.md"
 BLOCK = re.compile(r"```(sh|js)\n(.*?)```\n(?:\n```json\n(.*?)```)?", re.DOTALL)

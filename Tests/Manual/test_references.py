@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MANUAL = ["*.md", "docs/*/*.md"]
+MANUAL = ["*.md", "docs/*/*.md", "docs/reference/*/*.md"]
 
 
 def find(pattern, globs):
