@@ -76,15 +76,23 @@ let cluster: [Target] = [
     name: "Traces", dependencies: ["RoomCore", "JSONText", logging, metrics, tracing], swiftSettings: settings),
   .target(name: "Membership", dependencies: ["RoomCore"], swiftSettings: optimized),
   .target(
+    name: "HostnameVerification",
+    dependencies: [
+      .product(name: "NIOCore", package: "swift-nio"),
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
+      .product(name: "NIOTLS", package: "swift-nio"),
+      .product(name: "SwiftASN1", package: "swift-asn1"),
+    ],
+    swiftSettings: settings),
+  .target(
     name: "Outgoing",
     dependencies: [
-      "RoomCore", "Traces", crypto, logging, metrics, tracing,
+      "HostnameVerification", "RoomCore", "Traces", crypto, logging, metrics, tracing,
       .product(name: "NIOCore", package: "swift-nio"),
       .product(name: "NIOHTTP1", package: "swift-nio"),
       .product(name: "NIOPosix", package: "swift-nio"),
       .product(name: "NIOSSL", package: "swift-nio-ssl"),
       .product(name: "NIOTLS", package: "swift-nio"),
-      .product(name: "SwiftASN1", package: "swift-asn1"),
     ],
     swiftSettings: settings),
   .systemLibrary(name: "CPostgres", pkgConfig: "libpq", providers: [.apt(["libpq-dev"])]),
@@ -146,8 +154,8 @@ let cluster: [Target] = [
   .target(
     name: "StonepotClient",
     dependencies: [
-      "StonepotRules", "JSONText", "RoomCore", collections, .product(name: "NIOSSL", package: "swift-nio-ssl"),
-      .product(name: "NIOTLS", package: "swift-nio"),
+      "HostnameVerification", "StonepotRules", "JSONText", "RoomCore", collections,
+      .product(name: "NIOSSL", package: "swift-nio-ssl"),
     ] + nio,
     swiftSettings: settings),
   .target(
@@ -288,6 +296,7 @@ let clusterTests: [Target] = [
   .testTarget(
     name: "MembershipTests", dependencies: ["Membership", "MembershipSimulation", "RoomCore", "TestSupport"],
     swiftSettings: settings),
+  .testTarget(name: "HostnameVerificationTests", dependencies: ["HostnameVerification"], swiftSettings: settings),
   .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
   .testTarget(
     name: "OutgoingTests",

@@ -1,7 +1,7 @@
+import HostnameVerification
 import NIOCore
 import NIOHTTP1
 import NIOPosix
-import NIOSSL
 import NIOWebSocket
 
 /// One WebSocket, from the TCP connection on. It belongs to one event loop, and has no timeouts of its own.
@@ -32,7 +32,7 @@ final class ClientSocket: ChannelInboundHandler {
     self.channel = channel
     guard report != nil else { return close() }
     let pipeline = channel.pipeline.syncOperations
-    let handshake = Handshake(head, at: endpoint) { self.end($0) }
+    let handshake = Handshake(head) { self.end($0) }
     let bound = NIOLoopBound((socket: self, handshake: handshake), eventLoop: loop)
     let upgrader = NIOWebSocketClientUpgrader(maxFrameSize: Limits.maxIncomingBytes) { channel, _ in
       channel.eventLoop.makeCompletedFuture {
@@ -45,9 +45,7 @@ final class ClientSocket: ChannelInboundHandler {
         socket.report?(.opened)
       }
     }
-    if let tls = endpoint.tls {
-      try pipeline.addHandler(NIOSSLClientHandler(context: tls, serverHostname: endpoint.hostName))
-    }
+    if let tls = endpoint.tls { try pipeline.addHandlers(NamedPeer.handlers(tls, host: endpoint.host)) }
     // The first message may arrive together with the response.
     try pipeline.addHTTPClientHandlers(
       leftOverBytesStrategy: .forwardBytes, withClientUpgrade: (upgraders: [upgrader], completionHandler: { _ in }))

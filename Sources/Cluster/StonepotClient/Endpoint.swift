@@ -1,5 +1,4 @@
 import Foundation
-import NIOCore
 import NIOHTTP1
 import NIOSSL
 import StonepotRules
@@ -36,16 +35,6 @@ struct Endpoint: Sendable {
     var configuration = TLSConfiguration.makeClientConfiguration()
     (configuration.trustRoots, configuration.minimumTLSVersion) = (roots, .tlsv12)
     return try NIOSSLContext(configuration: configuration)
-  }
-
-  /// Nil for an IP address, which NIOSSL checks.
-  var hostName: String? { (try? SocketAddress(ipAddress: host, port: 0)) == nil ? host : nil }
-
-  /// Whether a certificate's DNS names fit. RFC 9525: equal except for case, or `*` as the first of three labels or more.
-  func isNamed(by names: [String]) -> Bool {
-    guard let labels = hostName?.lowercased().split(separator: ".") else { return true }
-    let accepted = labels.count > 2 ? [labels, ["*"] + labels.dropFirst()] : [labels]
-    return names.contains { accepted.contains($0.lowercased().split(separator: ".")) }
   }
 
   func head(for request: ConnectRequest, participant: String, token: String?) -> HTTPRequestHead {

@@ -1,7 +1,5 @@
 import NIOCore
 import NIOHTTP1
-import NIOSSL
-import NIOTLS
 
 /// Sends the upgrade request, and reads the response if it is a refusal.
 final class Handshake: ChannelInboundHandler, RemovableChannelHandler {
@@ -9,33 +7,15 @@ final class Handshake: ChannelInboundHandler, RemovableChannelHandler {
   typealias OutboundOut = HTTPClientRequestPart
 
   private let request: HTTPRequestHead
-  private let endpoint: Endpoint
   private let end: (Ending) -> Void
   private var response: HTTPResponseHead?
   private var body: [UInt8] = []
 
-  init(_ request: HTTPRequestHead, at endpoint: Endpoint, end: @escaping (Ending) -> Void) {
-    (self.request, self.endpoint, self.end) = (request, endpoint, end)
+  init(_ request: HTTPRequestHead, end: @escaping (Ending) -> Void) {
+    (self.request, self.end) = (request, end)
   }
 
-  func handlerAdded(context: ChannelHandlerContext) { if endpoint.tls == nil { sendRequest(context) } }
-
-  func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
-    guard case .handshakeCompleted? = event as? TLSUserEvent else { return }
-    do {
-      // NIOSSL also accepts a certificate for the IP address, which whoever forges a DNS response can have.
-      let certificate = try context.pipeline.syncOperations.nioSSL_peerCertificate()
-      let names = certificate?._subjectAlternativeNames().filter { $0.nameType == .dnsName } ?? []
-      guard endpoint.isNamed(by: names.map { String(decoding: $0.contents, as: UTF8.self) }) else {
-        return end(.failed("the certificate is not for \(endpoint.host)"))
-      }
-      sendRequest(context)
-    } catch {
-      end(.failed("\(error)"))
-    }
-  }
-
-  private func sendRequest(_ context: ChannelHandlerContext) {
+  func handlerAdded(context: ChannelHandlerContext) {
     context.write(Self.wrapOutboundOut(.head(request)), promise: nil)
     context.writeAndFlush(Self.wrapOutboundOut(.end(nil)), promise: nil)
   }

@@ -48,14 +48,6 @@ import Testing
     #expect(retry.uri == "/party/a%3Ab?" && retry.headers["Authorization"] == ["Bearer t"])
   }
 
-  @Test(arguments: [
-    ("a.example.test", "A.Example.test", true), ("a.example.test.", "*.example.test", true),
-    ("a.b.example.test", "*.example.test", false), ("example.test", "*.test", false), ("a.test", "b.test", false),
-  ])
-  func aCertificateMustNameTheHost(host: String, name: String, fits: Bool) throws {
-    #expect(try Endpoint("ws://\(host)/party/a", trustedRoots: nil).isNamed(by: [name]) == fits)
-  }
-
   @Test(
     arguments: [
       ([:], "invalid_message"), (["ping": [:]], "invalid_message"), (["add": ["x": .infinity]], "invalid_message"),

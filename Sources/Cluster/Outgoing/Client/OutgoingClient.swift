@@ -1,4 +1,5 @@
 import Foundation
+import HostnameVerification
 package import NIOCore
 import NIOHTTP1
 import NIOSSL

@@ -1,5 +1,5 @@
-import NIOCore
-import NIOSSL
+package import NIOCore
+package import NIOSSL
 import NIOTLS
 import SwiftASN1
 
@@ -8,13 +8,13 @@ import SwiftASN1
 /// NIOSSL also accepts a certificate for the IP address that it connected to. Then whoever can forge a DNS answer would
 /// only need a certificate for their own address. So the names in the certificate are checked here as well,
 /// and nothing is written or read before that.
-final class NamedPeer: ChannelDuplexHandler {
-  typealias InboundIn = NIOAny
-  typealias OutboundIn = NIOAny
+package final class NamedPeer: ChannelDuplexHandler {
+  package typealias InboundIn = NIOAny
+  package typealias OutboundIn = NIOAny
 
-  struct Stranger: Error, CustomStringConvertible {
+  package struct Stranger: Error, CustomStringConvertible {
     let host: String
-    var description: String { "the certificate is not for \(host)" }
+    package var description: String { "the certificate is not for \(host)" }
   }
 
   private let host: String
@@ -23,7 +23,7 @@ final class NamedPeer: ChannelDuplexHandler {
 
   private init(host: String) { self.host = host }
 
-  static func handlers(_ context: NIOSSLContext, host: String) throws -> [any ChannelHandler] {
+  package static func handlers(_ context: NIOSSLContext, host: String) throws -> [any ChannelHandler] {
     // For a receiver without a name, NIOSSL checks the address.
     if (try? SocketAddress(ipAddress: host, port: 0)) != nil {
       return [try NIOSSLClientHandler(context: context, serverHostname: nil)]
@@ -31,15 +31,15 @@ final class NamedPeer: ChannelDuplexHandler {
     return [try NIOSSLClientHandler(context: context, serverHostname: host), NamedPeer(host: host)]
   }
 
-  func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
+  package func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
     if isVerified { context.write(data, promise: promise) } else { heldWrites.append((data, promise)) }
   }
 
-  func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+  package func channelRead(context: ChannelHandlerContext, data: NIOAny) {
     if isVerified { context.fireChannelRead(data) }
   }
 
-  func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+  package func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
     if case .handshakeCompleted? = event as? TLSUserEvent {
       do {
         let certificate = try context.pipeline.syncOperations.nioSSL_peerCertificate()?.toDERBytes()
@@ -56,7 +56,7 @@ final class NamedPeer: ChannelDuplexHandler {
     context.fireUserInboundEventTriggered(event)
   }
 
-  func handlerRemoved(context: ChannelHandlerContext) {
+  package func handlerRemoved(context: ChannelHandlerContext) {
     for (_, promise) in exchange(&heldWrites, with: []) { promise?.fail(ChannelError.ioOnClosedChannel) }
   }
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Outgoing
+@testable import HostnameVerification
 
 @Suite("Host names in certificates")
 struct NamedPeerTests {
