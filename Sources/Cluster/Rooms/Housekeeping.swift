@@ -48,8 +48,7 @@ extension RoomRegistry {
 
   public func pollQuarantine() async {
     guard await quarantine.poll(owning: serves), Logic.watchesParticipants else { return }
-    // Any turn makes up for what was paused, but an idle room would take none.
-    for room in warmRooms { _ = room.mailbox.offer(.settings, now: time.now()) }
+    for room in warmRooms { _ = room.mailbox.offer(.wake, now: time.now()) }
   }
 
   public func letIdleRoomsGo() {

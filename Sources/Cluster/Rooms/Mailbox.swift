@@ -18,6 +18,8 @@ final class Mailbox<Logic: RoomLogic>: Sendable {
     case presence
     /// Tell clients that the tenant's settings have changed.
     case settings
+    /// Take a turn without a request, to make up for what was paused.
+    case wake
     /// Finish earlier requests, then leave memory.
     case stop(isMove: Bool)
     /// Leave memory without further decisions, because another node owns the slot or the store's history has changed.
@@ -138,7 +140,7 @@ extension Mailbox.Mail {
     case .request(.operation(let operation, _, _), _): operation.command.sizeBytes
     case .request(.relay(let text, _, _), _): text.count
     case .ask(let question, _): question.operation?.command.sizeBytes ?? 0
-    case .request, .read, .timer, .passivate, .presence, .settings, .stop, .depose: nil
+    case .request, .read, .timer, .passivate, .presence, .settings, .wake, .stop, .depose: nil
     }
   }
 
@@ -166,7 +168,7 @@ extension Mailbox.Mail {
   /// has been told that the room has gone.
   var isWorthLoading: Bool {
     switch self {
-    case .request(.close, _), .request(.relay, _), .request(.resync, _), .passivate, .presence, .settings, .stop,
+    case .request(.close, _), .request(.relay, _), .request(.resync, _), .passivate, .presence, .settings, .wake, .stop,
       .depose:
       false
     case .request, .ask, .read, .timer: true
@@ -177,7 +179,7 @@ extension Mailbox.Mail {
   fileprivate var isUse: Bool {
     switch self {
     case .request, .ask, .read, .passivate: true
-    case .timer, .presence, .settings, .stop, .depose: false
+    case .timer, .presence, .settings, .wake, .stop, .depose: false
     }
   }
 }

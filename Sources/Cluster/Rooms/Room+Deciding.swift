@@ -11,7 +11,7 @@ extension Room {
     defer { steps.end() }
     if Logic.watchesParticipants {
       steps.begin(machine.step(.presence), in: id)
-      if restrictions?.concernViewers == true { sessions.hasLostAccess = true }
+      if restrictions?.concernViewers == true { sessions.needsAccessCheck = true }
       updateParticipants(of: &machine, in: &turn)
     }
     turn.reserveCapacity(forRequests: letters.count)
@@ -38,6 +38,7 @@ extension Room {
       case .passivate: turn.mayPassivate = true
       case .presence: tellPresence(on: machine, in: &turn)
       case .settings: tellSettings(in: &turn)
+      case .wake: break
       case .stop(let isMove):
         turn.isLast = true
         turn.isMove = isMove
@@ -136,7 +137,7 @@ extension Room {
     if closeIfRevoked(opening.session, on: machine, in: &turn) { return }
     if change != nil { turn.stateChanged() }
     let head = machine.head
-    if Logic.hasAccessCheck { sessions.accessLog.add(opening.participant ?? .anonymous, at: head) }
+    if hasAccessCheck { sessions.accessLog.add(opening.participant ?? .anonymous, at: head) }
     if let seen = opening.rehomedAt ?? opening.since, seen > head { turn.isInDoubt = true }
     // Another node may have withheld its view. One that has missed events gets the view with them.
     let mayLackView =
@@ -352,7 +353,7 @@ extension Room {
     if records.isEmpty { return }
     turn.stateChanged()
     let isSummedUp = records.count > environment.settings.announcedSingly
-    if Logic.hasAccessCheck || Encoder.hasViews {
+    if hasAccessCheck || Encoder.hasViews {
       applyGuarded(records, to: &machine, isSummedUp: isSummedUp, in: &turn)
     } else {
       for record in records {
@@ -385,10 +386,14 @@ extension Room {
 
   func announceSummary(of machine: Machine, in turn: inout Turn<Logic>) {
     announce(at: machine.head, in: &turn) { [now = turn.now] encoder, dialect in
-      guard dialect == .full else { return nil }
-      return encoder.sync(
-        state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
+      dialect == .full ? summary(of: machine, with: encoder, at: now) : nil
     }
+  }
+
+  /// What a client of the full dialect gets in place of a step's many events.
+  func summary(of machine: Machine, with encoder: Encoder, at now: Timestamp) -> [UInt8]? {
+    encoder.sync(
+      state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
   }
 
   @inline(__always)

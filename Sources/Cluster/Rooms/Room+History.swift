@@ -14,7 +14,7 @@ extension Room {
       session: opening.session, participant: opening.participant, subscriber: subscriber, since: since,
       head: machine.head, state: machine.state,
       step: Encoder.hasViews ? RoomStep(.view, for: machine.scope(of: viewer)) : machine.step(.reading),
-      needsAccessCheck: Logic.hasAccessCheck && !sessions.accessLog.hasAccess(viewer, after: since))
+      needsAccessCheck: hasAccessCheck && !sessions.accessLog.hasAccess(viewer, after: since))
   }
 
   func begin(_ catchUp: CatchUp<Logic>) {

@@ -14,7 +14,7 @@ extension Room {
   func refusal(of participant: ParticipantID?, on machine: Machine, at now: Timestamp) -> RefusalNotice? {
     guard Logic.watchesParticipants else { return nil }
     if let notice = restrictions?.refusal(of: participant, in: machine) { return notice }
-    guard Logic.hasAccessCheck else { return nil }
+    guard hasAccessCheck else { return nil }
     return steps.run(.access, of: participant, in: machine) { machine.refusal(of: participant, now: now) }
   }
 
@@ -45,8 +45,8 @@ extension Room {
   }
 
   private func closeRefusedSessions(on machine: Machine, in turn: inout Turn<Logic>) {
-    guard sessions.hasLostAccess else { return }
-    sessions.hasLostAccess = false
+    guard sessions.needsAccessCheck else { return }
+    sessions.needsAccessCheck = false
     for (session, entry) in sessions.entries {
       guard let notice = refusal(of: entry.participant, on: machine, at: turn.now) else { continue }
       close(session, of: entry.subscriber, because: notice, on: machine, in: &turn)
@@ -102,13 +102,14 @@ extension Room {
     let viewers = sessions.viewers
     var refused: Set<ParticipantID> = []
     sessions.accessLog.follow(
-      Logic.hasAccessCheck ? viewers : [], at: machine.head, maxMissedEvents: environment.settings.replayLimit)
+      hasAccessCheck ? viewers : [], at: machine.head, maxMissedEvents: environment.settings.replayLimit)
     for record in records {
       apply(record, to: &machine, in: &turn)
       var log = sessions.accessLog
       // If the rules crash for everybody, then they do so for the sender first, and the command is blamed.
-      if let sender { _ = refusal(of: sender, on: machine, at: now) }
-      refused.formUnion(log.advance { refusal(of: $0, on: machine, at: now) == nil }.filter(viewers.contains))
+      let senderHasAccess = sender != nil && refusal(of: sender, on: machine, at: now) == nil
+      let lost = log.advance { $0 == sender ? senderHasAccess : refusal(of: $0, on: machine, at: now) == nil }
+      refused.formUnion(lost.filter(viewers.contains))
       sessions.accessLog = log
       guard Encoder.hasViews || !refused.isEmpty else {
         announce(record, after: machine.state, isSummedUp: isSummedUp, in: &turn)
@@ -116,11 +117,7 @@ extension Room {
       }
       let isLast = record.sequence == records.last?.sequence
       announceSingly(on: machine, sender: sender, except: refused, in: &turn) { [machine] encoder, dialect in
-        if isSummedUp, dialect == .full {
-          guard isLast else { return nil }
-          return encoder.sync(
-            state: machine.state, head: machine.head, online: sessions.online, in: .full, now: now, hostAbsence: nil)
-        }
+        if isSummedUp, dialect == .full { return isLast ? summary(of: machine, with: encoder, at: now) : nil }
         return (isLast ? encoder.addingView(changedSince: before) : encoder)
           .announcement(of: record, state: machine.state, online: sessions.online, in: dialect)
       }
@@ -130,7 +127,7 @@ extension Room {
       return
     }
     // Not closed at once: the sender may be among them, and its command must still be acknowledged.
-    sessions.hasLostAccess = true
+    sessions.needsAccessCheck = true
     for (session, entry) in sessions.entries
     where refused.contains(entry.participant ?? .anonymous)
       && refusal(of: entry.participant, on: machine, at: now) == nil

@@ -35,6 +35,9 @@ public actor Room<Encoder: RoomEncoder> {
   var sessions = SessionTable()
   /// As of the current turn; nil in a healthy cluster.
   private(set) var restrictions: Restrictions?
+  /// Copies of the rules' own, which take a lock, and only ever change to false.
+  private(set) var hasAccessCheck = Logic.hasAccessCheck
+  private var followsPresence = Logic.followsPresence
   /// Clients that wait for the next check of their access to missed events; nil while no check runs.
   var uncheckedCatchUps: [CatchUp<Logic>]?
   /// The current turn, which is empty while the room waits. Not a local variable, for the reason given at `takeTurn`.
@@ -179,7 +182,9 @@ public actor Room<Encoder: RoomEncoder> {
       mailbox.putBack(letters)
       return false
     }
-    updateRestrictions()
+    setRestrictions(environment.quarantine.restrictions(of: id))
+    hasAccessCheck = hasAccessCheck && Logic.hasAccessCheck
+    followsPresence = followsPresence && Logic.followsPresence
     let (machineBefore, sessionsBefore) = (machine.checkpoint, sessions)
     turn.now = max(environment.time.now(), machine.clock)
     let undecided = decide(letters, on: &machine, in: &turn)
@@ -190,8 +195,8 @@ public actor Room<Encoder: RoomEncoder> {
   }
 
   /// Other rooms' crashes and operators change them at any time.
-  private func updateRestrictions() {
-    restrictions = environment.quarantine.restrictions(of: id)
+  private func setRestrictions(_ current: Restrictions?) {
+    restrictions = current
     machine.quarantinedCommand = restrictions?.status?.command
   }
 
@@ -271,20 +276,20 @@ public actor Room<Encoder: RoomEncoder> {
   private func adopt(_ stored: StoredRoom?) -> RoomFault? {
     environment.metrics.loads.increment()
     let capacity = environment.settings.dedupCapacity
+    let restrictions = environment.quarantine.restrictions(of: id)
     defer { steps.end() }
     do throws(RoomFault) {
-      let restrictions = environment.quarantine.restrictions(of: id)
       machine =
         if let stored {
           try steps.load(id, from: stored, windowCapacity: capacity, restrictions: restrictions)
         } else {
           Machine(room: id, windowCapacity: capacity)
         }
-      if Logic.hasAccessCheck { sessions.accessLog = try AccessLog(of: stored?.snapshot) }
+      if hasAccessCheck { sessions.accessLog = try AccessLog(of: stored?.snapshot) }
     } catch {
       return error
     }
-    updateRestrictions()
+    setRestrictions(restrictions)
     beginWatching(Logic.host(of: machine.state))
     armed = stored?.timer
     snapshotAt = stored?.snapshot?.sequence ?? .zero
@@ -312,7 +317,7 @@ public actor Room<Encoder: RoomEncoder> {
         subscriber.deliver(RoomOutput(epoch: epoch, items: [.to(opening.session, .refused(notice))]))
       case .read(_, let answer): answer(.refused(notice))
       case .ask(_, let answer): answer(.refused(notice))
-      case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
+      case .request, .timer, .passivate, .presence, .settings, .wake, .stop, .depose: break
       }
     }
     end(.unavailable)
@@ -450,7 +455,7 @@ public actor Room<Encoder: RoomEncoder> {
   /// When the room is to be woken: for its rules' timer, or to tell them who is left if this node has gone by then.
   func timerDue(of machine: Machine, at now: Timestamp) -> Timestamp? {
     let due = Logic.timerDue(machine.state)
-    guard Logic.followsPresence, machine.head > .zero, !sessions.online.isEmpty || sessions.isPresenceChanged else {
+    guard followsPresence, machine.head > .zero, !sessions.online.isEmpty || sessions.isPresenceChanged else {
       return due
     }
     let timeout = now.advanced(by: environment.settings.presenceTimeout)
@@ -460,7 +465,7 @@ public actor Room<Encoder: RoomEncoder> {
   /// A turn without a commit may need a timer: the first, because a later version of the rules may want one that the
   /// stored room does not have, and one in which somebody has joined.
   private func lacksTimer() -> Bool {
-    if isTimerChecked, !Logic.followsPresence { return false }
+    if isTimerChecked, !followsPresence { return false }
     isTimerChecked = true
     return if machine.head > .zero, case .set = timerChange(to: turn.timerDue) { true } else { false }
   }
@@ -578,7 +583,7 @@ public actor Room<Encoder: RoomEncoder> {
         subscriber.deliver(RoomOutput(epoch: epoch, items: [.ended(ending)]))
       case .read(_, let answer): answer(.unavailable)
       case .ask(_, let answer): answer(.unavailable)
-      case .request, .timer, .passivate, .presence, .settings, .stop, .depose: break
+      case .request, .timer, .passivate, .presence, .settings, .wake, .stop, .depose: break
       }
     }
   }

@@ -27,8 +27,8 @@ struct SessionTable {
   var isPresenceChanged = false
   /// Whether sessions have come from another owner, and were not announced.
   var hasUnannouncedSessions = false
-  /// Whether the rules have refused somebody at an event, and their sessions have not been closed yet.
-  var hasLostAccess = false
+  /// Whether a session may belong to somebody who is refused: by the rules at an event, or by a quarantine.
+  var needsAccessCheck = false
   /// Who has got an error in place of their view, and needs the state when the pause ends.
   var withheld: Set<ParticipantID> = []
   var accessLog = AccessLog()

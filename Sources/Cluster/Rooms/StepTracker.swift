@@ -123,7 +123,7 @@ extension Mailbox.Mail {
     switch self {
     case .timer: .timer
     case .request(.close, _), .presence: .presence
-    case .request, .ask, .read, .passivate, .settings, .stop, .depose: .reading
+    case .request, .ask, .read, .passivate, .settings, .wake, .stop, .depose: .reading
     }
   }
 

@@ -41,6 +41,7 @@ struct MailboxTests {
       case .passivate: "passivate"
       case .presence: "presence"
       case .settings: "settings"
+      case .wake: "wake"
       case .stop: "stop"
       case .depose: "depose"
       }
