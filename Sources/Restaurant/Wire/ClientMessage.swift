@@ -88,7 +88,7 @@ public struct ClientMessage: Sendable, Equatable {
     if word == "ping" || word == "follow" {
       let sender: ParticipantID? = try envelope.optional("participantId")
       let name: OperationName? = try envelope.optional("opId")
-      self.init(participant: sender ?? ParticipantID(""), opId: name?.text, body: word == "ping" ? .ping : .follow)
+      self.init(participant: sender ?? .anonymous, opId: name?.text, body: word == "ping" ? .ping : .follow)
       return
     }
     guard let type = MessageType(rawValue: word) else {

@@ -93,7 +93,7 @@ extension JSONWriter {
     let seesSitting = progress.sitting?.shown.isOpen(to: reader) == true
     object("outcome") { $0.outcome(progress.outcome?.shown(to: reader)) }
     if let shown = progress.ownBill ?? (seesSitting ? progress.billOfSitting : nil) {
-      object("bill") { $0.bill(shown, for: .guest(reader ?? ParticipantID("")), qr: qr) }
+      object("bill") { $0.bill(shown, for: .guest(reader ?? .anonymous), qr: qr) }
     }
     if seesSitting, let found = progress.sitting { object("sitting") { $0.sitting(found) } }
   }

@@ -121,7 +121,7 @@ struct GuestPaymentRoutes: Sendable {
   private func count(changeOf bill: OrderBill, by guest: ParticipantID, in order: CollaborativeOrder?) async throws {
     let hasPart =
       order?.participants.contains { $0.id == guest } == true || bill.entries.contains { $0.account == .person(guest) }
-    try await directory.quotas.use(bill.tenant, .changes(ofBill: bill.id, by: hasPart ? guest : ParticipantID("")))
+    try await directory.quotas.use(bill.tenant, .changes(ofBill: bill.id, by: hasPart ? guest : .anonymous))
   }
 
   /// The records may not know yet that the order is final.
@@ -133,7 +133,7 @@ struct GuestPaymentRoutes: Sendable {
   }
 
   private func answer(_ shown: BillView, to participant: ParticipantID?) -> Response {
-    .object { $0.bill(shown, for: .guest(participant ?? ParticipantID("")), qr: QRCode.svg) }
+    .object { $0.bill(shown, for: .guest(participant ?? .anonymous), qr: QRCode.svg) }
   }
 
   private func title(of shown: BillView) async throws -> String {
