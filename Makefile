@@ -9,6 +9,10 @@ PYTHON = '$(TOOLS)/bin/python'
 
 # Only a release build puts this file into bin/.
 HAS_RELEASE = $(wildcard bin/swift-backtrace)
+# `make run` keeps the kind of build that is in bin/.
+BUILD = $(if $(HAS_RELEASE),release,debug)
+# Only from the command line, because the environment may use this name.
+FOLDER =
 
 # No target is a file. `setup-GROUP` installs a group of .ci/setup.
 .PHONY: $(shell grep -o '^[a-z-]*:' $(MAKEFILE_LIST) | tr -d :)
@@ -22,19 +26,38 @@ setup-%:
 	.ci/setup @$*
 page-list:
 	.ci/page-list
+run-build-debug: debug-server
+run-build-release: server
+	echo 'This is the optimized program, which is slow to build after each change. To go back: make run BUILD=debug'
+run-build-%:
+	echo 'BUILD must be debug or release, not $*' >&2; exit 64
 
-## Run
-run: $(if $(HAS_RELEASE),server,debug-server) ## build, and serve this machine; LISTEN=127.0.0.1:1999, data in ./data
+## Most used
+run: run-build-$(BUILD) ## build and serve, with data in ./data; LISTEN=127.0.0.1:1999, BUILD=debug or release
 	bin/stonepot serve --listen '$(LISTEN)' --store '$(STORE)' --sample-restaurant
-run-network: server ## the same for phones in the local network; ADDRESS= chooses the network
-	STONEPOT_STORE='$(STORE)' bin/stonepot setup --local-network --run --folder data \
-	  --port '$(lastword $(subst :, ,$(LISTEN)))' $(if $(ADDRESS),--address '$(ADDRESS)')
-cluster: setup-cluster server ## start three nodes and two gateways
+test: setup-test $(if $(FOLDER)$(value ONLY),,setup-chromium) page-list ## run the tests; FOLDER=Tests/Restaurant/OrderingTests builds only those, ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
+	$(if $(FOLDER)$(value ONLY),.ci/test-swift '$(or $(FOLDER),Tests)' '$(value ONLY)',.ci/test)
+format: setup-tools page-list ## format the sources
+	.ci/lint --format
+api: setup-test page-list ## generate the route table, openapi.json, docs/reference and the client's types
+	.ci/build tests
+	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
+	$(PYTHON) Sources/APIDocument/generator/generate.py --program '$(DEBUG)/stonepot'
+build: setup-load server ## the optimized bin/stonepot, and bin/stonepot-load for load tests and drills
+	.ci/build release stonepot-load
+cluster: setup-cluster server ## start three nodes and two gateways, until `make cluster-down`
 	cluster/local up
-cluster-down: ## stop them
-	cluster/local down
 demo: setup-demo build ## show what guests notice when nodes fail; DEMO_PORT=2700
 	DEMO_PORT='$(or $(DEMO_PORT),2700)' cluster/demo
+drill: setup-drill setup-page $(if $(filter patroni,$(DRILL)),setup-patroni) build ## one failure under load; DRILL=kill, STORE=sqlite
+	PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(or $(DRILL),kill)'
+
+## Run
+run-network: server ## serve phones in the local network; ADDRESS= chooses the network
+	STONEPOT_STORE='$(STORE)' bin/stonepot setup --local-network --run --folder data \
+	  --port '$(lastword $(subst :, ,$(LISTEN)))' $(if $(ADDRESS),--address '$(ADDRESS)')
+cluster-down: ## stop what `make cluster` has started
+	cluster/local down
 
 ## Build
 # cluster/local and the benchmarks know the debug build by this link. As a copy it finds no debug build of stonepot-load.
@@ -42,18 +65,13 @@ debug-server: setup page-list
 	.ci/build debug stonepot
 	install -D '$(DEBUG)/stonepot' bin/debug/stonepot
 	ln -sf debug/stonepot bin/stonepot
-server: setup page-list ## the optimized bin/stonepot, which `make run` uses from then on
+	rm -f bin/swift-backtrace
+server: setup page-list ## the optimized bin/stonepot, which `make run` uses until `make run BUILD=debug`
 	.ci/build release stonepot
-build: setup-load server ## also bin/stonepot-load, for load tests and drills
-	.ci/build release stonepot-load
 package: setup-package build ## packages in bin/packages
 	CHECKOUTS='$(SCRATCH)/checkouts' cluster/package/build
 install: $(if $(HAS_RELEASE),,build) ## programs and systemd units; PREFIX=/usr/local
 	.ci/install
-api: setup-test page-list ## the route table, openapi.json, docs/reference and the client's types
-	.ci/build tests
-	STONEPOT_REWRITE_GOLDEN=1 Tests/run '$(DEBUG)' --filter RouteTableTests
-	$(PYTHON) Sources/APIDocument/generator/generate.py --program '$(DEBUG)/stonepot'
 manifests: setup-kubernetes ## cluster/kubernetes from the Helm chart, and the chart's copies of the alerts and the dashboard
 	cp cluster/prometheus/alerts.yml cluster/grafana/stonepot.json cluster/helm/files
 	cd cluster/kubernetes && for file in nodes.yaml gateways.yaml; do PATH='$(TOOLS)/kubernetes/bin':"$$PATH" ./render $$file > $$file || exit; done
@@ -61,17 +79,13 @@ profile: setup-bench setup-scale build ## record the profile for release builds
 	.ci/profile
 
 ## Test
-test: setup-test $(if $(value ONLY),,setup-chromium) page-list ## all tests without a browser, and a smoke test of each page; ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
-	$(if $(value ONLY),.ci/build tests && Tests/run '$(DEBUG)' --filter '$(value ONLY)',.ci/test)
-test-remaining: setup-page page-list ## the browser tests that `make test` leaves out; APPEND=1 adds them to its counts
+test-remaining: setup-test setup-page page-list ## the browser tests and the drills that `make test` leaves out; APPEND=1 adds them to its counts
 	.ci/build debug stonepot stonepot-load
 	.ci/test $(if $(APPEND),--append) remaining
 test-cluster: setup-test ## the cluster's Swift tests, without building the restaurant
-	STONEPOT_TEST_FOLDER=Tests/Cluster .ci/build debug stonepotPackageTests
-	Tests/run '$(DEBUG)'
+	.ci/test-swift Tests/Cluster
 test-billing: setup ## the rules of money alone, without building the server
-	STONEPOT_TEST_FOLDER=Tests/Restaurant/BillingTests .ci/build debug stonepotPackageTests
-	Tests/run '$(DEBUG)'
+	.ci/test-swift Tests/Restaurant/BillingTests
 test-page: setup-page page-list ## the pages; ONLY=NAME selects browser tests
 	.ci/build debug stonepot stonepot-load sealed-bid
 	$(if $(ONLY),PYTEST_ADDOPTS='-k "$(ONLY)"' .ci/test browsers,.ci/test scripts browsers)
@@ -84,8 +98,6 @@ test-asan: setup-test page-list ## with the address sanitizer
 	.ci/sanitize address
 lint: setup-tools ## check format, style and types
 	.ci/lint
-format: setup-tools page-list ## format the sources
-	.ci/lint --format
 screenshots: setup-page page-list ## all views, in data/screenshots; PARTS="desk 390"
 	.ci/build debug stonepot
 	BUILT='$(DEBUG)/stonepot' $(PYTHON) Tests/Page/screenshots.py data/screenshots $(PARTS)
@@ -109,8 +121,6 @@ simulate: setup ## clusters in virtual time; SEEDS=100, FIRST=1, TRACE=1; then m
 simulate-mutants: setup ## the same with planted bugs, each of which must be found
 	.ci/build debug simulate
 	'$(DEBUG)/simulate' --mutants | xargs -n 1 '$(DEBUG)/simulate' --mutant
-drill: setup-drill setup-page $(if $(filter patroni,$(DRILL)),setup-patroni) build ## one failure under load; DRILL=kill, STORE=sqlite
-	PATH='$(TOOLS)/bin':"$$PATH" cluster/drill '$(or $(DRILL),kill)'
 drills: setup-page setup-patroni build ## all drills with both stores; reports in data/drills
 	PATH='$(TOOLS)/bin':"$$PATH" cluster/all-drills
 load-controls: setup-drill setup-k6 build ## the reports of loads and drills, against known pauses and k6

@@ -274,7 +274,7 @@ let loadTool: [Target] = [
 /// What the tests of both halves share.
 let testSupport: [Target] = [
   .target(name: "TestSupport", dependencies: ["Processes"], swiftSettings: settings),
-  // Limits how many tests run concurrently. All tests are one program, so one target must depend on it.
+  // Limits how many tests run concurrently. Every test target gets it as a dependency.
   .target(name: "TestProcess"),
   // Membership and ownership alone in virtual time, with up to hundreds of nodes.
   .target(
@@ -288,16 +288,15 @@ let testSupport: [Target] = [
   .testTarget(name: "WebSocketTesting", dependencies: ["Load", "TestSupport"] + nio, swiftSettings: settings),
 ]
 
-/// For `make test-cluster`.
+/// The cluster's tests, which build no part of the restaurant.
 let clusterTests: [Target] = [
-  .testTarget(
-    name: "JSONTextTests", dependencies: ["JSONText", "TestSupport", "TestProcess"], swiftSettings: settings),
+  .testTarget(name: "JSONTextTests", dependencies: ["JSONText", "TestSupport"], swiftSettings: settings),
   .testTarget(name: "RoomCoreTests", dependencies: ["RoomCore", "JSONText", "TestSupport"], swiftSettings: settings),
   .testTarget(
     name: "MembershipTests", dependencies: ["Membership", "MembershipSimulation", "RoomCore", "TestSupport"],
     swiftSettings: settings),
-  .testTarget(name: "HostnameVerificationTests", dependencies: ["HostnameVerification"], swiftSettings: settings),
   .testTarget(name: "TracesTests", dependencies: ["Traces", "RoomCore", logging, tracing], swiftSettings: settings),
+  .testTarget(name: "HostnameVerificationTests", dependencies: ["HostnameVerification"], swiftSettings: settings),
   .testTarget(
     name: "OutgoingTests",
     dependencies: [
@@ -559,9 +558,15 @@ let package = Package(
   swiftLanguageModes: [.v6]
 )
 
-// All tests are one program. `make test-cluster` and `make test-billing` keep one folder's, so that less is built.
+for target in package.targets where target.isTest { target.dependencies.append("TestProcess") }
+
+// All tests are one program. `make test FOLDER=…` keeps that folder's, and the test targets that they import.
 if let folder = Context.environment["STONEPOT_TEST_FOLDER"] {
-  package.targets.removeAll { $0.isTest && $0.path?.hasPrefix(folder) != true }
+  var kept = Set(package.targets.filter { $0.path?.hasPrefix(folder) == true }.map(\.name))
+  for target in package.targets.reversed() where kept.contains(target.name) {
+    for case .byNameItem(let name, _) in target.dependencies { kept.insert(name) }
+  }
+  package.targets.removeAll { $0.isTest && !kept.contains($0.name) }
 }
 
 // `.ci/build` turns the index off, but SwiftPM cannot link the tests without theirs.

@@ -70,6 +70,27 @@ def test_only_make_run_takes_the_debug_build_and_only_until_there_is_another():
 
 
 @pytest.mark.usefixtures("after_make_run")
+def test_make_run_goes_back_to_the_debug_build_and_stays_there():
+    for path in ".ci/setup", ".ci/page-list", ".ci/build", "scratch/debug/stonepot", "bin/swift-backtrace":
+        Path(path).parent.mkdir(parents=True, exist_ok=True)
+        Path(path).write_text("#!/bin/sh\necho $0 $1\n")
+        Path(path).chmod(0o755)
+    Path("bin/stonepot").unlink()
+    shutil.copy(".ci/build", "bin/stonepot")
+    assert "make run BUILD=debug" in run("make", "run").stdout
+    assert ".ci/build debug" in run("make", "run", "BUILD=debug", "SCRATCH=scratch").stdout
+    assert Path("bin/stonepot").is_symlink()
+    assert builds("run") == ["debug"]
+    assert "BUILD must be debug or release" in run("make", "run", "BUILD=fast").stderr
+
+
+def test_a_folder_without_swift_tests_is_refused_with_the_choices():
+    done = run(ROOT / ".ci/test-swift", "Tests/Restaurant/Order")
+    assert done.returncode == 64
+    assert "Tests/Restaurant/OrderingTests" in done.stderr
+
+
+@pytest.mark.usefixtures("after_make_run")
 def test_a_local_cluster_builds_the_optimized_program_first():
     Path("cluster").mkdir()
     shutil.copy(ROOT / "cluster/local", "cluster")
