@@ -10,6 +10,7 @@ class Headline(NamedTuple):
     result: str
     section: str
     processors: str
+    commit: str
 
 
 def processors(result: dict[str, Any]) -> str:
@@ -24,7 +25,13 @@ def caption(headlines: list[Headline]) -> str:
         if one.processors != first:
             others.setdefault(one.processors, set()).add(one.section.replace("-", " "))
     exceptions = "".join(f"; for {' and '.join(sorted(sections))}, {machine}" for machine, sections in others.items())
-    return f"Servers, database and load generator share **{first}**{exceptions}.\n"
+    commit = f" All are from commit {headlines[0].commit}." if is_one_run(headlines) else ""
+    return f"Servers, database and load generator share **{first}**{exceptions}.{commit}\n"
+
+
+def is_one_run(headlines: list[Headline]) -> bool:
+    """Whether they come from one machine and one commit, so that a reader may compare them."""
+    return len({(one.processors, one.commit) for one in headlines}) == 1
 
 
 def select(baselines: dict[str, Any]) -> list[Headline]:
@@ -32,7 +39,13 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
     drills = {one["drill"]: one for one in baselines["drills"]["drills"] if one["store"] == "postgres"}
 
     def order(measure: str, name: str) -> Headline:
-        return Headline(measure, orders[name]["figures"][name], "whole-orders", processors(orders[name]))
+        return Headline(
+            measure,
+            orders[name]["figures"][name],
+            "whole-orders",
+            processors(orders[name]),
+            orders[name]["machine"]["commit"],
+        )
 
     def scenario(measure: str, name: str, figure: str) -> Headline:
         medians = baselines[name]["medians"]
@@ -42,13 +55,13 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
             if peer in medians
         )
         result = "; ".join([f"{medians['stonepot'][figure]:,.0f}", *peers])
-        return Headline(measure, result, name, processors(baselines[name]))
+        return Headline(measure, result, name, processors(baselines[name]), baselines[name]["machine"]["commit"])
 
     def drill(measure: str, name: str) -> Headline:
         result = "not measured"
         if run := drills.get(name):
             result = f"{run['stall'] / 1000:.1f} s; {run['violations']['lost']} lost, {run['closed']} disconnected"
-        return Headline(measure, result, "drills", baselines["drills"]["machine"])
+        return Headline(measure, result, "drills", baselines["drills"]["machine"], baselines["drills"]["commit"])
 
     page, highest = baselines["page"], "highest rate of orders of four a second"
     return [
@@ -69,5 +82,6 @@ def select(baselines: dict[str, Any]) -> list[Headline]:
             f"usable after {page['readyMillis']:,.0f} ms",
             "the-order-page",
             page["machine"],
+            page["commit"],
         ),
     ]
