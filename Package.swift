@@ -4,7 +4,7 @@ import PackageDescription
 /// Whether `make profile` builds a program that counts how often each branch runs.
 let isRecording = Context.environment["STONEPOT_PROFILE"] == "record"
 
-/// Release builds optimize the branches that ran most often under load; see docs/decisions/2026-12-24-profile.md.
+/// Release builds optimize the branches that ran most often under load; see docs/decisions/optimization.md.
 #if compiler(>=6.3)
   let profile = [
     // Otherwise files that have not changed keep the code for the last profile.
@@ -25,11 +25,11 @@ let settings: [SwiftSetting] =
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("InternalImportsByDefault"),
-    // Specializes the rooms' generic code for orders; see docs/decisions/2026-11-22-specialized-rooms.md.
+    // Specializes the rooms' generic code for orders; see docs/decisions/optimization.md.
     .unsafeFlags(["-cross-module-optimization"] + profile, .when(configuration: .release)),
   ]
 
-/// Optimized in debug builds, too, where the tests win the time back; see docs/decisions/2026-12-31-debug-build.md.
+/// Optimized in debug builds, too, where the tests win the time back; see docs/decisions/builds.md.
 let optimized = settings + [.unsafeFlags(["-O"], .when(configuration: .debug))]
 
 /// Puts Swift's runtime into a released program, so that it runs where there is no toolchain. The libraries named here are

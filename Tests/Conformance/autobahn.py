@@ -10,7 +10,7 @@ from server import HOST, NotReady, call, serving, table
 
 REQUIREMENTS = pathlib.Path(__file__).with_name("requirements.txt")
 AGENT = "stonepot"
-# Compression is not supported; see docs/decisions/2026-11-23-no-permessage-deflate.md.
+# Compression is not supported; see docs/decisions/websockets.md.
 LEFT_OUT = ["12.*", "13.*"]
 # NON-STRICT is allowed by the RFC but not what the suite prefers. INFORMATIONAL has no verdict.
 ALLOWED = ("OK", "NON-STRICT", "INFORMATIONAL")

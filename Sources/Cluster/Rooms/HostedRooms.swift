@@ -4,7 +4,7 @@ public import RoomCore
 /// The rooms of this process, for code that does not know their kind.
 ///
 /// Whatever can load a room is a requirement. So a concrete type that conforms gets the rooms' generic code specialized
-/// for its logic; see `docs/decisions/2026-11-22-specialized-rooms.md`.
+/// for its logic; see `docs/decisions/optimization.md`.
 public protocol HostedRooms: Sendable {
   associatedtype Encoder: RoomEncoder where Encoder.Logic.Command: PeerCommand
 

@@ -1,6 +1,6 @@
 internal import RoomCore
 
-/// The table for all rows that are rewritten regularly: docs/decisions/2027-01-03-heartbeats.md.
+/// The table for all rows that are rewritten regularly: docs/decisions/postgresql.md.
 ///
 /// While anybody holds a snapshot, PostgreSQL keeps the old versions of a row, and each lookup of its key visits them all.
 /// Here the time of writing is part of the key. So the live version comes last, and a backward index scan finds it first.
