@@ -16,8 +16,8 @@ ROOT = Path(__file__).parents[2]
 ROUTE = "PUT /v1/tenants/{tenant}/riders"
 
 
-def operation(more="", route=ROUTE, name="putRiders"):
-    return f"operations:\n  {route}: {{id: {name}, summary: Riders, responses: {{204: Done}}, {more}}}"
+def operation(more="", route=ROUTE, name="putRiders", retry="retry: safe,"):
+    return f"operations:\n  {route}: {{id: {name}, summary: Riders, responses: {{204: Done}}, {retry} {more}}}"
 
 
 @pytest.fixture
@@ -49,11 +49,27 @@ def build(tmp_path, monkeypatch):
         (operation(route="GET /v1/riders"), "no such route"),
         (operation("errors: NotFound"), "`errors` must be a list"),
         (operation("errors: [OrderNotFound, MenuNotFound]"), "the same status"),
+        (operation(retry=""), "`retry` must be `safe`"),
+        (operation(retry="retry: unsafe,"), "with a sentence"),
+        (operation(retry="retry: {harmless: Yes.},"), "with a sentence"),
+        (operation("parameters: [idempotencyKey]", retry="retry: {unsafe: Twice.},"), "cannot be `unsafe`"),
     ],
 )
 def test_a_mistake_names_its_file(build, text, message):
     with pytest.raises(SourceError, match=f"riders.yaml: .*{message}"):
         build(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("retry: safe", {"class": "safe"}),
+        ("parameters: [idempotencyKey]", {"class": "key"}),
+        ("retry: {unsafe: It adds another.}", {"class": "unsafe", "description": "It adds another."}),
+    ],
+)
+def test_a_writing_operation_has_a_retry_class(build, text, expected):
+    assert openapi.operations(build(operation(text, retry="")))[ROUTE]["x-retry"] == expected
 
 
 def test_a_route_needs_an_operation(build):

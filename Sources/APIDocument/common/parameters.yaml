@@ -34,7 +34,7 @@ parameters:
   idempotencyKey:
     name: Idempotency-Key
     in: header
-    description: A unique name. Requests with the same name are executed once.
+    description: A unique name. Requests with the same name are executed once. See docs/integrate/http-api.md#retries.
     schema: {type: string, maxLength: 200, pattern: '^[!-~]([ -~]*[!-~])?$'}
   ifMatch:
     name: If-Match

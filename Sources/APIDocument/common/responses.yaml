@@ -79,8 +79,8 @@ errors:
   Unavailable:
     status: 503
     codes: [store_unavailable]
-    description: It is not known whether the change was written. The request may be repeated.
+    description: It is not known whether the change was written. See docs/reference/retries.md.
   RoomUnavailable:
     status: 503
     codes: [store_unavailable, overloaded, outcome_unknown, rate_limited, no_token_key]
-    description: The order's room cannot be reached now. The request may be repeated.
+    description: The order's room cannot be reached now. See docs/reference/retries.md.

@@ -23,7 +23,7 @@ def outputs(program: str) -> Iterator[tuple[Path, str | None]]:
     sources = Sources(SOURCES)
     api = openapi.document(sources)
     yield SOURCES / "openapi.json", openapi.render(api) + "\n"
-    pages = Reference(sources, api).pages()
+    pages = Reference(sources, api, REFERENCE).pages()
     pages["metrics.md"] = metrics_page(SOURCES / "metrics.yaml", Path("cluster/prometheus/alerts.yml"))
     pages["commands.md"] = commands_page(program)
     yield from in_folder(REFERENCE, pages)

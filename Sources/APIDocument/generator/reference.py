@@ -3,14 +3,45 @@
 import json
 import re
 from collections import defaultdict
+from pathlib import Path
 
 from openapi import NOTICE, alternatives, operations
-from sources import JSON, Sources
+from sources import JSON, SourceError, Sources
 
 LIMITS = ["minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems", "format", "default"]
 INTRODUCTION = """The server has the same as OpenAPI 3.1 at `/openapi.json`, with patterns and examples.
-`?` marks what is optional. [The guide](../integrate/http-api.md#requests) explains paging, retries and conditions.
+`?` marks what is optional. [The guide](../integrate/http-api.md) explains paging, retries and conditions.
 A route only lists its own errors, not [the general ones](common.md#errors)."""
+OTHER_PAGES = [
+    ["[Errors](errors.md)", "Each error code of the HTTP API, with its status."],
+    ["[Retries](retries.md)", "Which HTTP requests may be sent again after a lost response."],
+    ["[Commands](commands.md)", "The program's commands and options."],
+    ["[Metrics](metrics.md)", "What `/metrics` reports."],
+]
+# The folders of hand-written pages, with their headings in the index.
+DETAILS = {
+    "restaurant": "Details for restaurants",
+    "operate": "Details for operators",
+    "integrate": "Details for integrators",
+}
+RETRIES = """If a response is lost, you cannot know whether the server has executed the request. This page says for each
+writing route what happens if you send the same request again. `GET` is always safe.
+[The guide](../integrate/http-api.md#retries) has an example, and `/openapi.json` has each class as `x-retry`.
+
+The classes describe a repeat with no other change in between. If somebody else has changed the record meanwhile, even a
+safe repeat can overwrite their change; `If-Match` prevents that on the routes that accept it. In every class, a repeat
+may count against a quota, raise a record's `version` and `updatedAt`, cause another `menu.updated` or
+`settings.updated`, and appear in the log of staff actions. Paths without `/v1` are under `/v1/tenants/{tenant}`."""
+# Each class with its heading and its explanation.
+RETRY_SECTIONS = {
+    "unsafe": ("Unsafe", "A repeat has an effect of its own, which is often harmless. The table says what to do."),
+    "key": (
+        "Safe with a key",
+        "A repeat changes nothing more if both requests have the same key. Unless the table names another key, that is "
+        "the header `Idempotency-Key`. Without the key, a repeat counts as a new request.",
+    ),
+    "safe": ("Safe", "A repeat changes nothing more. Its response may differ: a second `DELETE` may get 404."),
+}
 
 
 def table(headings: list[str], rows: list[list[str]]) -> str:
@@ -27,13 +58,35 @@ def code(words: list[str]) -> str:
     return ", ".join(f"`{word}`" for word in words)
 
 
+def anchor(heading: str) -> str:
+    return re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-")
+
+
+def title_of(file: Path) -> str:
+    if not (heading := re.search(r"(?m)^# (.+)", file.read_text())):
+        raise SourceError(f"{file} has no title")
+    return heading[1]
+
+
 class Reference:
-    def __init__(self, sources: Sources, api: JSON) -> None:
-        self.sources, self.api = sources, api
+    def __init__(self, sources: Sources, api: JSON, folder: Path) -> None:
+        self.sources, self.api, self.folder = sources, api, folder
 
     def pages(self) -> dict[str, str]:
         resources = {f"{name}.md": self.resource(name) for name in self.sources.descriptions}
-        return {"README.md": self.index(), "errors.md": self.errors()} | resources
+        return {"README.md": self.index(), "errors.md": self.errors(), "retries.md": self.retries()} | resources
+
+    def retries(self) -> str:
+        rows = defaultdict(list)
+        for route, one in operations(self.api).items():
+            if retry := one.get("x-retry"):
+                link = f"[{one['summary']}]({one['tags'][0]}.md#{anchor(one['summary'])})"
+                short = route.replace("/v1/tenants/{tenant}/", "/")
+                rows[retry["class"]].append([f"`{short}`", link, retry.get("description", "")])
+        blocks = [RETRIES]
+        for name, (heading, text) in RETRY_SECTIONS.items():
+            blocks += [f"## {heading}", text, table(["route", "what", "on a repeat"], rows[name])]
+        return page("Retries", blocks)
 
     def errors(self) -> str:
         resources: dict[tuple[str, int], set[str]] = defaultdict(set)
@@ -50,14 +103,19 @@ class Reference:
     def index(self) -> str:
         resources = [[f"[{name}]({name}.md)", text] for name, text in self.sources.descriptions.items()]
         schemes = [[f"`{name}`", one["description"]] for name, one in self.api["components"]["securitySchemes"].items()]
-        blocks = [self.api["info"]["description"], INTRODUCTION, table(["resource", "what"], resources)]
-        return page("HTTP API", [*blocks, "## Access", table(["credential", "what"], schemes)])
+        blocks = ["Pages for looking things up: lists, the rare cases that the guides leave out, and the HTTP API."]
+        blocks.append(table(["page", "what"], OTHER_PAGES))
+        for name, heading in DETAILS.items():
+            if files := sorted(self.folder.glob(f"{name}/*.md")):
+                blocks += [f"## {heading}", "\n".join(f"- [{title_of(one)}]({name}/{one.name})" for one in files)]
+        blocks += ["## HTTP API", self.api["info"]["description"], INTRODUCTION, table(["resource", "what"], resources)]
+        return page("Reference", [*blocks, "### Access", table(["credential", "what"], schemes)])
 
     def resource(self, resource: str) -> str:
         def names(section: str) -> list[str]:
             return [name for name, one in self.sources.sections[section].items() if one.resource == resource]
 
-        blocks = [f"{self.sources.descriptions[resource]} See also [access and conventions](README.md)."]
+        blocks = [f"{self.sources.descriptions[resource]} See also [access and conventions](README.md#http-api)."]
         expanded = operations(self.api)
         for route in names("operations"):
             blocks += self.operation(route, expanded[route])
@@ -80,6 +138,10 @@ class Reference:
         facts, fields = [f"Access: {code(access) or 'anybody'}"], []
         if headers := [one["name"] for one in operation["parameters"] if one["in"] == "header"]:
             facts.append(f"[Headers](common.md#request-headers): {code(headers)}")
+        if retry := operation.get("x-retry"):
+            heading, _ = RETRY_SECTIONS[retry["class"]]
+            label = f"Retry: [{heading.lower()}](retries.md#{anchor(heading)})"
+            facts.append(". ".join(filter(None, [label, retry.get("description")])))
         body = operation.get("requestBody")
         messages = {"Body" if body["required"] else "Body?": body} if body else {}
         messages |= {status: operation["responses"][status] for status in source["responses"]}

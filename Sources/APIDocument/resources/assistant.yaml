@@ -26,6 +26,9 @@ operations:
     summary: Start a conversation
     parameters: [dialect, blocking]
     body?: SessionRequest
+    retry:
+      unsafe: >-
+        It starts a second conversation. Repeat it anyway, and use the new one: the first stays empty.
     responses:
       201:
         description: The session and the tools.
@@ -51,6 +54,8 @@ operations:
     summary: Run the tool calls in an agent's message
     parameters: [messageDialect]
     body: ToolMessage
+    retry:
+      key: The key is each call's id. A call without one runs again.
     responses:
       200: {description: 'The results, errors included.', body: ToolAnswer}
     errors: [SessionNotFound]
@@ -61,6 +66,8 @@ operations:
     description: Over streamable HTTP. docs/integrate/assistant.md lists the revisions.
     parameters: [mcpVersion, mcpMethod, mcpName, mcpSession, conversation]
     body: RPCRequest
+    retry:
+      key: The key is `stonepot/callId` in a tool call's `_meta`, or within one protocol session the request's id.
     responses:
       200: {description: A JSON-RPC response., body: RPCAnswer}
       202: Done
@@ -77,6 +84,7 @@ operations:
     id: endMCPSession
     summary: End a session
     parameters: [mcpSession]
+    retry: safe
     responses: {204: Done}
     errors: [BadCall, WrongOrigin, CallNotFound, CallUnavailable]
 
@@ -93,6 +101,7 @@ operations:
       A new key is tried at the provider first. Guests then talk over the WebSocket `/v1/rooms/{room}/conversation`.
     parameters: [ifMatch, ifNoneMatch]
     body: VoiceSettingsChange
+    retry: safe
     responses: {200: VoiceSettings}
     errors: [ProviderRefused, ProviderUnavailable]
 
@@ -138,7 +147,7 @@ errors:
     description: The message is malformed, or contradicts its headers.
     body: RPCError
   CallNotFound: {status: 404, codes: [not_found], description: There is no such session or method., body: RPCError}
-  CallUnavailable: {status: 503, codes: [store_unavailable], description: The request may be repeated., body: RPCError}
+  CallUnavailable: {status: 503, codes: [store_unavailable], description: See docs/reference/retries.md., body: RPCError}
   WrongOrigin:
     status: 403
     codes: [forbidden, wrong_origin]

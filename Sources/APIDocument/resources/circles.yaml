@@ -37,6 +37,7 @@ operations:
     summary: Close a circle
     description: Its members can no longer open it or start an order. One that is running goes on.
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {200: Circle}
     errors: [CircleNotFound]
 
@@ -45,6 +46,7 @@ operations:
     summary: Remove any member, also a guest or the owner
     description: They leave the running order, too. The longest member takes an owner's place.
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {200: Circle}
     errors: [CircleNotFound, RoomUnavailable]
 
@@ -77,6 +79,7 @@ operations:
     x-aliases: [addCustomerToCircle]
     parameters: [ifMatch, ifNoneMatch]
     body: MemberRequest
+    retry: safe
     responses: {200: Circle}
     errors: [NotMember, MemberNotFound, CircleRefused]
 
@@ -84,6 +87,7 @@ operations:
     id: acceptInvitation
     summary: Accept an invitation to a circle
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {200: Circle}
     errors: [NotMember, CircleNotFound, CircleRefused]
 
@@ -95,6 +99,7 @@ operations:
       running order.
     x-aliases: [removeCustomerFromCircle]
     parameters: [by, ifMatch, ifNoneMatch]
+    retry: safe
     responses: {200: Circle}
     errors: [NotMember, CircleNotFound, OwnerStays, RoomUnavailable]
 
@@ -103,6 +108,7 @@ operations:
     summary: Make another member the owner
     parameters: [ifMatch, ifNoneMatch]
     body: TransferRequest
+    retry: safe
     responses: {200: Circle}
     errors: [NotMember, CircleNotFound]
 

@@ -24,6 +24,7 @@ operations:
     summary: Drain a node
     parameters:
       - {name: node, in: query, description: "The node's name; without it, the process that is asked.", schema: string}
+    retry: safe
     responses:
       202: {description: Accepted., body: ClusterReport}
     errors: [NoAdminToken, ClusterRefused]
@@ -33,6 +34,7 @@ operations:
     summary: End a node's drain
     parameters:
       - {name: node, in: query, description: "The node's name; without it, the process that is asked.", schema: string}
+    retry: safe
     responses:
       202: {description: Accepted., body: ClusterReport}
     errors: [NoAdminToken, ClusterRefused]
@@ -41,6 +43,7 @@ operations:
     id: moveSlot
     summary: Move a slot to a node
     body: MoveRequest
+    retry: safe
     responses:
       202: {description: Accepted., body: ClusterReport}
     errors: [NoAdminToken, ClusterRefused]
@@ -120,6 +123,7 @@ operations:
     id: releaseQuarantinedRoom
     summary: Forget a room's crashes
     description: Its node serves it again within about a second.
+    retry: safe
     responses:
       204: {description: Released.}
     errors: [NoAdminToken, NotQuarantined, NoStore, Unavailable]
@@ -128,6 +132,7 @@ operations:
     id: deleteQuarantinedRoom
     summary: Delete a room that is set aside
     description: With its events and crashes. Its name can then be used for a new room.
+    retry: safe
     responses:
       204: {description: Deleted.}
     errors: [NoAdminToken, NotQuarantined, RoomInUse, Unavailable]
@@ -136,6 +141,7 @@ operations:
     id: releasePausedStep
     summary: Resume a step that the circuit breaker has paused
     description: Its rooms stay quarantined. See docs/operate/troubleshooting.md#a-step-is-paused.
+    retry: safe
     responses:
       204: {description: Released.}
     errors: [NoAdminToken, NotPaused, NoStore, Unavailable]

@@ -7,6 +7,7 @@ operations:
     description: Missing fields stay unchanged.
     parameters: [ifMatch, ifNoneMatch]
     body: CustomerRequest
+    retry: safe
     responses:
       200: {description: 'The customer, changed.', headers: [ETag], body: CustomerAnswer}
       201:
@@ -34,6 +35,7 @@ operations:
       Their orders stay under a pseudonym. Another member becomes the owner of their circles, or the circle is closed.
       See docs/operate/personal-data.md#erasing-a-customer.
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {204: Done}
     errors: [CustomerNotFound, RoomUnavailable]
 
@@ -78,6 +80,7 @@ operations:
     id: createCustomerLink
     summary: Create a link to a customer's own page
     description: It gives access to the customer's circles and orders for 30 days.
+    retry: safe
     responses:
       201:
         description: The link.
@@ -94,6 +97,7 @@ operations:
     id: revokeCustomerLinks
     summary: Revoke all links to a customer's own page
     description: Browsers that have opened one no longer get the customer's notifications. Later links work.
+    retry: safe
     responses: {204: Done}
     errors: [CustomerNotFound]
 
@@ -101,6 +105,7 @@ operations:
     id: findCustomers
     summary: Find customers by a part of their name or number
     body: CustomerSearch
+    retry: safe
     responses:
       200:
         description: At most 50, last changed first.
@@ -114,6 +119,7 @@ operations:
     description: If there is a customer with that number already, both become one.
     parameters: [ifMatch, ifNoneMatch]
     body: NumberRequest
+    retry: safe
     responses:
       200: {description: The customer., headers: [ETag], body: Customer}
     errors: [CustomerNotFound]

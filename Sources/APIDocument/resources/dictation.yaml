@@ -6,6 +6,7 @@ operations:
     summary: Propose lines for an order in somebody's own words
     description: Nothing is ordered. Words that gave no line are in `unclear`.
     body: UnderstandRequest
+    retry: safe
     responses: {200: SpokenOrder}
     errors: [NoMenuHere, FilesWaiting]
 
@@ -24,6 +25,8 @@ operations:
       is not stored.
     parameters: [spokenLanguage]
     body: {application/octet-stream: {type: string, format: binary}}
+    retry:
+      safe: The recording goes to the transcription server again, and counts against the daily limit.
     responses: {200: Transcript}
     errors: [NoTranscription, TooManyRecordings, InvalidAudio, NotTranscribed]
 
@@ -39,6 +42,7 @@ operations:
     description: Nothing is ordered. Words that gave no line are in `unclear`.
     parameters: [participantQuery]
     body: UnderstandRequest
+    retry: safe
     responses: {200: SpokenOrder}
     errors: [NotParticipant, NoMenuHere]
 
@@ -57,6 +61,8 @@ operations:
       is not stored.
     parameters: [spokenLanguage, participantQuery]
     body: {application/octet-stream: {type: string, format: binary}}
+    retry:
+      safe: The recording goes to the transcription server again, and counts against the daily limit.
     responses: {200: Transcript}
     errors: [NotParticipant, NoTranscription, TooManyRecordings, InvalidAudio, NotTranscribed]
 
@@ -72,6 +78,7 @@ operations:
     summary: Propose lines for an order in somebody's own words, as a visitor
     description: Nothing is ordered. Words that gave no line are in `unclear`.
     body: UnderstandRequest
+    retry: safe
     responses: {200: SpokenOrder}
     errors: [NoMenuHere, FilesWaiting]
 
@@ -90,6 +97,8 @@ operations:
       is not stored. Only where anybody may start an order.
     parameters: [spokenLanguage]
     body: {application/octet-stream: {type: string, format: binary}}
+    retry:
+      safe: The recording goes to the transcription server again, and counts against the daily limit.
     responses: {200: Transcript}
     errors: [NoGuests, NoTranscription, TooManyRecordings, InvalidAudio, NotTranscribed]
 

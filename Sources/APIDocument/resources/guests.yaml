@@ -8,6 +8,10 @@ operations:
       Customers may send the code of their link as bearer token. Then the order is among their own, and they may start
       one whatever the rule for guests is.
     body: GuestRequest
+    retry:
+      unsafe: >-
+        With `tenantId` it reserves a second order. Repeat it anyway, and use the new one. With `code` or `sessionId`
+        the guest gets the same place.
     responses: {200: GuestEntry}
     errors: [NoGuests, InvitationNotFound, InvitationEnded, RoomUnavailable]
 
@@ -25,6 +29,9 @@ operations:
     summary: Create an invitation to a room's order
     description: Needs the room token of the order's owner.
     body?: InvitationRequest
+    retry:
+      unsafe: >-
+        It creates a second invitation, and the first stays valid. Repeat it anyway: nobody has the first link.
     responses: {201: Invitation}
     errors: [NoGuests, InvitationNotFound, TooMany]
 
@@ -39,6 +46,7 @@ operations:
     id: withdrawInvitation
     summary: Withdraw an invitation
     description: Guests who have used it stay. Needs the room token of the order's owner.
+    retry: safe
     responses: {200: Invitation}
     errors: [NoGuests, InvitationNotFound]
 
@@ -48,6 +56,7 @@ operations:
     body:
       properties:
         sessionIds: {type: array, maxItems: 60, items: {type: string, pattern: '^[A-Za-z0-9_.:~-]{1,128}$'}}
+    retry: safe
     responses:
       200:
         description: Newest first. Other rooms are left out.
@@ -62,6 +71,7 @@ operations:
     body:
       properties:
         name: Name
+    retry: safe
     responses:
       200: {description: The visit with its circle., body: Visit}
     errors: [NotMember, CircleRefused]
@@ -70,6 +80,7 @@ operations:
     id: leaveGuestCircle
     summary: Leave a circle of guests
     description: The guest stays in a running order. The circle ends with its last member.
+    retry: safe
     responses: {204: Done}
     errors: [RoomUnavailable]
 
@@ -77,6 +88,7 @@ operations:
     id: enterNextOrder
     summary: Join the running order of an earlier order's people, or start it
     description: The others are notified of a new order.
+    retry: safe
     responses:
       200:
         description: The caller has joined. `POST /v1/guests` gives their place for the `code`.
@@ -99,6 +111,7 @@ operations:
     summary: Subscribe a browser to the next orders of an earlier order's people
     description: It is the same subscription as that of the room. With the kind `choose` it gets `invited`.
     body: PushSubscriptionRequest
+    retry: safe
     responses:
       200: {description: The subscription., body: PushSubscription}
     errors: [LimitExceeded]
@@ -106,18 +119,23 @@ operations:
   DELETE /v1/restaurants/{tenant}/visits/{room}/notices/{browser}:
     id: deleteVisitNotices
     summary: End a subscription of an ended order
+    retry: safe
     responses: {204: Done}
 
   POST /v1/tenants/{tenant}/collaborative-orders/{order}/invitations:
     id: inviteGuestsOfTenant
     summary: Create an invitation to a circle's order
     body?: InvitationRequest
+    retry:
+      unsafe: >-
+        It creates a second invitation, and the first stays valid. Repeat it anyway: nobody has the first link.
     responses: {201: Invitation}
     errors: [OrderNotFound, TooMany]
 
   DELETE /v1/tenants/{tenant}/invitations/{invitation}:
     id: withdrawInvitationOfTenant
     summary: Withdraw an invitation or a table's code
+    retry: safe
     responses: {200: Invitation}
     errors: [InvitationNotFound]
 
@@ -130,6 +148,7 @@ operations:
     id: putTable
     summary: Get a table's code
     description: Guests who scan it join the table's order, or start one. The code stays the same until it is withdrawn.
+    retry: safe
     responses: {200: Invitation, 201: Invitation}
     errors: [Invalid]
 
@@ -137,12 +156,17 @@ operations:
     id: replaceTableCode
     summary: Withdraw a table's code and create another one
     description: The new code starts a new order. Guests who are ordering can go on. The table is cleared.
+    retry:
+      unsafe: >-
+        It withdraws the new code, too, and clears the table again. Get the current code with `PUT /tables/{table}`
+        instead.
     responses: {201: Invitation}
     errors: [InvitationNotFound]
 
   POST /v1/tenants/{tenant}/tables/{table}/clear:
     id: clearTable
     summary: End a table's sitting, so that the next guests start a new order
+    retry: safe
     responses: {204: Done}
     errors: [InvitationNotFound]
 

@@ -7,6 +7,7 @@ operations:
     description: >-
       If it has one, nothing changes. An order at a table shares it with the other rounds. An order that was cancelled
       without an invoice gets 409.
+    retry: safe
     responses: {200: Invoices}
     errors: [OrderNotFound, InvalidTransition]
 
@@ -28,12 +29,14 @@ operations:
     summary: Name a business on an order's invoice
     description: Only before the invoice is issued.
     body: BuyerRequest
+    retry: safe
     responses: {204: Done}
     errors: [OrderNotFound, NotNow]
 
   DELETE /v1/tenants/{tenant}/orders/{order}/buyer:
     id: removeBuyer
     summary: Remove the business before the invoice is issued
+    retry: safe
     responses: {204: Done}
     errors: [OrderNotFound, NotNow]
 

@@ -15,6 +15,7 @@ operations:
     description: The body is the browser's `PushSubscription` as JSON, with what its user wants.
     parameters: [participantQuery]
     body: PushSubscriptionRequest
+    retry: safe
     responses:
       200: {description: The subscription., body: PushSubscription}
     errors: [LimitExceeded, Unavailable]
@@ -24,6 +25,7 @@ operations:
     summary: End a browser's subscription
     description: Doing it again changes nothing.
     parameters: [participantQuery]
+    retry: safe
     responses: {204: Done}
     errors: [Invalid, Unavailable]
 
@@ -31,6 +33,8 @@ operations:
     id: remindGuests
     summary: Remind those who have not chosen yet
     description: Needs the room token of the order's owner, and is possible every two minutes.
+    retry:
+      safe: Within two minutes a repeat gets 409. A later one reminds them again.
     responses:
       200:
         description: The participants who have not chosen.

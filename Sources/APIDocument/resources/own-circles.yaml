@@ -11,6 +11,7 @@ operations:
     body:
       properties:
         sessionIds: {type: array, maxItems: 60, items: {type: string, pattern: '^[A-Za-z0-9_.:~-]{1,128}$'}}
+    retry: safe
     responses:
       200:
         description: Newest first.
@@ -42,6 +43,7 @@ operations:
       properties:
         name?: Name | null
         ownerId?: {type: string | null, description: A member who has accepted.}
+    retry: safe
     responses: {200: VisitorCircle}
     errors: [NotMember, CircleMemberNotFound, CircleClosed]
 
@@ -49,6 +51,7 @@ operations:
     id: acceptAsVisitor
     summary: Accept an invitation by number or from an order
     parameters: [customerLinkHeader]
+    retry: safe
     responses: {200: VisitorCircle}
     errors: [NotMember, CircleNotFound, CircleRefused]
 
@@ -59,6 +62,7 @@ operations:
       Only the owner removes others. They leave the running order, too. Removing a member who had accepted ends all links of the
       circle and of that order. If the owner leaves, the longest member becomes the owner.
     parameters: [customerLinkHeader]
+    retry: safe
     responses: {204: Done}
     errors: [NotMember, CircleNotFound, CircleClosed, RoomUnavailable]
 
@@ -74,6 +78,10 @@ operations:
         phone?: {type: Phone | null, description: Also invites this customer. That counts for nothing until they accept. An unknown number becomes an unverified customer.}
         name?: {type: string | null, description: What members see until then. It is also the name of a new customer.}
         memberId?: {type: string | null, description: 'Somebody who is invited, or has lost their phone. Not together with `phone`.'}
+    retry:
+      unsafe: >-
+        With `phone` or `memberId` it replaces that person's link, so the first stops working. Repeat it, and pass the
+        new link on.
     responses:
       201:
         description: The link.
@@ -91,6 +99,7 @@ operations:
     summary: End all links of a circle
     description: Only for the owner.
     parameters: [customerLinkHeader]
+    retry: safe
     responses: {204: Done}
     errors: [NotMember, CircleNotFound, CircleClosed]
 
@@ -103,6 +112,7 @@ operations:
       properties:
         code: LinkCode
         memberName?: {type: string | null, description: The name under which the visitor wants to join.}
+    retry: safe
     responses:
       200:
         description: The invitation.
@@ -130,6 +140,7 @@ operations:
         code: LinkCode
         memberName?: {type: string | null, description: Required of guests.}
         merge?: MergeConfirmation | null
+    retry: safe
     responses: {200: VisitorCircle}
     errors: [NoGuests, InvitationNotFound, CircleRefused, RoomUnavailable]
 
@@ -146,6 +157,7 @@ operations:
         allowEmptyValue: true
         description: If the running order `isIdle`, and the member may start one, cancel it and start another.
         schema: {type: boolean, default: false}
+    retry: safe
     responses: {200: CirclePlace}
     errors: [NoGuests, CircleNotFound, CircleOrderRefused, RoomUnavailable]
 
@@ -184,6 +196,7 @@ operations:
     body:
       properties:
         sharedWith: {type: array, maxItems: 200, items: string, description: Members' ids. It replaces the list.}
+    retry: safe
     responses: {200: MemberAddress}
     errors: [NotMember, CircleMemberNotFound, CircleClosed]
 
@@ -192,6 +205,7 @@ operations:
     summary: Stop offering the member's address
     description: Orders that were placed keep it.
     parameters: [customerLinkHeader]
+    retry: safe
     responses: {204: Done}
     errors: [NotMember, CircleNotFound, CircleClosed]
 
@@ -201,12 +215,14 @@ operations:
     body:
       properties:
         name: Name
+    retry: safe
     responses: {204: Done}
 
   DELETE /v1/restaurants/{tenant}/device:
     id: forgetDevice
     summary: Delete what is stored of this browser
     description: A guest leaves the circles in which they have no other.
+    retry: safe
     responses: {204: Done}
     errors: [RoomUnavailable]
 
@@ -221,6 +237,7 @@ operations:
     summary: Subscribe this browser to the orders of its circles
     parameters: [customerLinkHeader]
     body: PushSubscriptionRequest
+    retry: safe
     responses:
       200: {description: The subscription., body: PushSubscription}
     errors: [NotMember, LimitExceeded]
@@ -228,6 +245,7 @@ operations:
   DELETE /v1/restaurants/{tenant}/device/notices/{browser}:
     id: deleteDeviceNotices
     summary: End such a subscription
+    retry: safe
     responses: {204: Done}
 
   POST /v1/restaurants/{tenant}/device-codes:
@@ -238,6 +256,8 @@ operations:
     body:
       properties:
         data: {type: string, maxLength: 32768, description: 'For the other device, at most 32 KiB. It is stored encrypted.'}
+    retry:
+      unsafe: It replaces the first code. Repeat it anyway, and show the new one.
     responses:
       201:
         description: The code.
@@ -257,6 +277,8 @@ operations:
       properties:
         code: {type: LinkCode, description: 'Case, blanks and hyphens do not count.'}
         merge?: MergeConfirmation | null
+    retry:
+      safe: The code works once, so a repeat gets 404. If `data` was lost, create a new code on the first device.
     responses:
       200:
         description: What the first device has packed.
@@ -273,6 +295,8 @@ operations:
     body:
       properties:
         phone: Phone
+    retry:
+      unsafe: The customer gets a second message. Repeat it only if none arrives.
     responses: {204: Done}
     errors: [LinkNotSent]
 

@@ -12,6 +12,7 @@ operations:
     summary: Subscribe a browser, or change what it gets
     description: The body is the browser's `PushSubscription` as JSON, with what its user wants.
     body: PushSubscriptionRequest
+    retry: safe
     responses:
       200: {description: The subscription., body: PushSubscription}
     errors: [LimitExceeded]
@@ -20,6 +21,7 @@ operations:
     id: deleteMyNotices
     summary: End a browser's subscription
     description: Doing it again changes nothing.
+    retry: safe
     responses: {204: Done}
 
   GET /v1/me:
@@ -45,6 +47,7 @@ operations:
               label: AddressLabel
               isDefault?: boolean | null
               address: Address
+    retry: safe
     responses:
       200: {description: The customer., body: Customer}
     errors: [CustomerNotFound]
@@ -92,6 +95,7 @@ operations:
     id: leaveCircle
     summary: Leave a circle, or decline an invitation
     description: If the owner leaves, the longest member becomes the owner. Without members the circle is closed.
+    retry: safe
     responses: {204: Done}
     errors: [NotMember, CircleNotFound, RoomUnavailable]
 
@@ -103,12 +107,14 @@ operations:
       properties:
         phone: Phone
         name?: string | null
+    retry: safe
     responses: {200: OwnCircle}
     errors: [NotMember, CircleNotFound, CircleRefused]
 
   POST /v1/me/circles/{circle}/accept:
     id: acceptMyInvitation
     summary: Accept an invitation to a circle
+    retry: safe
     responses: {200: OwnCircle}
     errors: [NotMember, CircleNotFound, CircleRefused]
 
@@ -116,6 +122,7 @@ operations:
     id: enterOrderOfMyCircle
     summary: Join the circle's order, or start it
     description: It also accepts an invitation from a page.
+    retry: safe
     responses: {200: GuestEntry}
     errors: [NotMember, CircleNotFound, CircleClosed]
 

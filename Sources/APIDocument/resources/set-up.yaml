@@ -7,6 +7,9 @@ operations:
     description: Whoever opens it becomes a manager. It works once, within 24 hours.
     security: [adminToken]
     body?: SetupLinkRequest
+    retry:
+      unsafe: >-
+        It creates a second link, and the first stays valid. Repeat it anyway: nobody has the first link.
     responses:
       201:
         description: The link, which cannot be shown again.
@@ -46,6 +49,8 @@ operations:
     description: Creates or changes the restaurant, and signs a manager in. After a refusal the link still works.
     parameters: [setupKey]
     body: SetupRequest
+    retry:
+      key: A repeat returns a new token, and ends the session of the lost one.
     responses:
       201:
         description: 'The token of the session, for `Authorization: Bearer`.'
@@ -60,6 +65,7 @@ operations:
     summary: Check a set-up link, without using it up
     parameters: [setupKey]
     body: SetupCheck
+    retry: safe
     responses:
       200:
         description: The link works.
@@ -87,6 +93,7 @@ operations:
     id: changeChecklist
     summary: Mark steps, or close the checklist
     body: ChecklistChange
+    retry: safe
     responses: {200: Checklist}
 
 parameters:

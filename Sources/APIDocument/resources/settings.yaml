@@ -15,6 +15,7 @@ operations:
       docs/operate/personal-data.md#retention and docs/restaurant/delivery.md#set-it-up.
     parameters: [ifMatch, ifNoneMatch]
     body: SettingsChange
+    retry: safe
     responses: {200: Settings}
 
 responses:

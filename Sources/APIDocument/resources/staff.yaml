@@ -5,6 +5,8 @@ operations:
     id: signInStaff
     summary: Sign in with a code
     body: SignInRequest
+    retry:
+      safe: The code works once, so a repeat gets 401. If the token was lost, a manager must create a new code.
     responses:
       201:
         description: 'The token of the session, for `Authorization: Bearer`.'
@@ -33,6 +35,7 @@ operations:
   DELETE /v1/tenants/{tenant}/session:
     id: endStaffSession
     summary: Sign out
+    retry: safe
     responses: {204: Done}
 
   GET /v1/tenants/{tenant}/staff:
@@ -52,6 +55,8 @@ operations:
     id: addStaff
     summary: Add a member of staff
     body: StaffRequest
+    retry:
+      unsafe: It adds a second person. Look for the first in `GET /staff`, and create a new code for them.
     responses: {201: StaffCode}
     errors: [LimitExceeded]
 
@@ -60,6 +65,7 @@ operations:
     summary: Change a member's name or role
     parameters: [ifMatch, ifNoneMatch]
     body: StaffChange
+    retry: safe
     responses:
       200: {description: The member., headers: [ETag], body: StaffMember}
     errors: [StaffNotFound]
@@ -68,18 +74,22 @@ operations:
     id: removeStaff
     summary: Remove a member and end their sessions
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {204: Done}
     errors: [StaffNotFound]
 
   POST /v1/tenants/{tenant}/staff/{member}/codes:
     id: createStaffCode
     summary: Create a code for another device
+    retry:
+      unsafe: It replaces the first code. Repeat it anyway, and use the new one.
     responses: {201: StaffCode}
     errors: [StaffNotFound]
 
   DELETE /v1/tenants/{tenant}/staff/{member}/sessions/{session}:
     id: endSessionOfStaff
     summary: End a member's session
+    retry: safe
     responses: {204: Done}
     errors: [StaffNotFound]
 

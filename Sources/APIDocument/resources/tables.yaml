@@ -5,6 +5,7 @@ operations:
     id: openTable
     summary: Open a table for a party
     description: If it is open already, its sitting is returned.
+    retry: safe
     responses: {200: Sitting}
     errors: [InvitationNotFound]
 
@@ -31,6 +32,7 @@ operations:
     summary: Divide all rounds of a sitting
     description: Refused once somebody has paid. The body is the data of `update_split` in docs/integrate/client-protocol.md.
     body: SittingSplitRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [SittingNotFound, SittingRefused, InvalidOperation]
 
@@ -39,6 +41,7 @@ operations:
     summary: Let one guest pay for another
     description: Refused once somebody has paid.
     body: SittingPayerRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [SittingNotFound, SittingRefused]
 
@@ -47,6 +50,7 @@ operations:
     summary: Move a party to another table, or merge it with the party there
     description: The response is the sitting at that table. See docs/restaurant/tables.md#move-or-merge-tables.
     body: SittingMoveRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [SittingOrTableNotFound, NotMoved]
 
@@ -64,6 +68,7 @@ operations:
     summary: Get a place in the running round, or in the next one
     parameters: [participantQuery]
     body?: PayerRequest
+    retry: safe
     responses: {200: GuestEntry}
     errors: [NoGuests, SittingNotFound, SittingRefused]
 
@@ -73,6 +78,7 @@ operations:
     description: Another round withdraws the request. The others who owe something get the notification `due`.
     parameters: [participantQuery]
     body?: PayerRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [NotParticipant, SittingNotFound, SittingRefused]
 
@@ -82,6 +88,7 @@ operations:
     description: Refused once somebody has paid. The body is the data of `update_split` in docs/integrate/client-protocol.md.
     parameters: [participantQuery]
     body: SittingSplitRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [NotParticipant, SittingNotFound, SittingRefused, InvalidOperation]
 
@@ -91,6 +98,7 @@ operations:
     description: Refused once somebody has paid.
     parameters: [participantQuery]
     body: SittingPayerRequest
+    retry: safe
     responses: {200: Sitting}
     errors: [NotParticipant, SittingNotFound, SittingRefused]
 

@@ -25,12 +25,15 @@ operations:
     summary: Create a tenant, or change it
     parameters: [ifMatch, ifNoneMatch]
     body: TenantRequest
+    retry: safe
     responses: {200: Tenant, 201: Tenant}
 
   POST /v1/tenants/{tenant}/keys:
     id: issueKey
     summary: Create an API key
     body: KeyRequest
+    retry:
+      unsafe: It creates a second key. Find the first by its label in `GET /keys`, and revoke it.
     responses:
       201: {description: 'The key, which cannot be shown again.', body: {allOf: [Key, {required: [key]}]}}
     errors: [TenantNotFound]
@@ -51,6 +54,7 @@ operations:
   DELETE /v1/tenants/{tenant}/keys/{key}:
     id: revokeKey
     summary: Revoke a key
+    retry: safe
     responses:
       200: {description: 'The key, revoked.', body: {allOf: [Key, {required: [revokedAt]}]}}
     errors: [KeyNotFound]

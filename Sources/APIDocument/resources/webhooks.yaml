@@ -44,6 +44,7 @@ operations:
     description: Missing fields stay unchanged.
     parameters: [ifMatch, ifNoneMatch]
     body: WebhookChange
+    retry: safe
     responses: {200: Webhook}
     errors: [WebhookNotFound]
 
@@ -51,6 +52,7 @@ operations:
     id: deleteWebhook
     summary: Delete a webhook and its deliveries
     parameters: [ifMatch, ifNoneMatch]
+    retry: safe
     responses: {204: Done}
     errors: [WebhookNotFound]
 
@@ -59,6 +61,10 @@ operations:
     summary: Create a new secret
     description: For 24 hours requests are also signed with the old one.
     parameters: [ifMatch, ifNoneMatch]
+    retry:
+      unsafe: >-
+        It creates yet another secret. Repeat it anyway, and use the new one: the secret that the receiver has stays
+        among the old ones.
     responses: {200: Webhook}
     errors: [WebhookNotFound]
 
@@ -88,6 +94,10 @@ operations:
     id: redeliver
     summary: Send an event again
     description: With the same `webhook-id`, and all retries.
+    retry:
+      unsafe: >-
+        The event may be sent once more, with the same `webhook-id`. Read the delivery to see whether it has a new
+        attempt.
     responses: {202: DeliveryDetails}
     errors: [DeliveryNotFound, WebhookDisabled]
 

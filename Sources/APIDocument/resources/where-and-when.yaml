@@ -6,11 +6,14 @@ operations:
     summary: Pause orders
     description: Tables and staff go on ordering, and guests can order for a time after the pause.
     body: PauseRequest
+    retry:
+      unsafe: The minutes count from the repeat, so the pause ends later. If that matters, read `GET /settings` first.
     responses: {200: Settings}
 
   DELETE /v1/tenants/{tenant}/pause:
     id: resumeOrders
     summary: End a pause
+    retry: safe
     responses: {200: Settings}
 
   GET /v1/restaurants/{tenant}/times:
@@ -37,6 +40,7 @@ operations:
       placed.
     parameters: [participantQuery]
     body: FulfilmentRequest
+    retry: safe
     responses: {200: Fulfilment}
     errors: [NotParticipant, OrderNotFound, NotFulfilled]
 
@@ -45,6 +49,8 @@ operations:
     summary: Keep the order's quarter of an hour, as the host
     description: For three minutes. An order that is finalized without it gets the next free quarter.
     parameters: [participantQuery]
+    retry:
+      unsafe: The three minutes begin again. Repeat it anyway.
     responses:
       200:
         description: When the guests can expect their food.

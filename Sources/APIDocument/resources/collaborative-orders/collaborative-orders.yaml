@@ -6,6 +6,7 @@ operations:
     summary: Start the circle's order, or join the running one
     description: The member who starts it is its owner.
     body: StartRequest
+    retry: safe
     responses:
       200: Seat
       201:
@@ -57,6 +58,7 @@ operations:
     id: joinCollaborativeOrder
     summary: Add a member of the circle to an order
     body: JoinRequest
+    retry: safe
     responses: {200: Seat}
     errors: [NotParticipant, OrderNotFound, CircleClosed, RoomUnavailable]
 
@@ -75,6 +77,7 @@ operations:
     description: Missing charges stay unchanged; 0 removes a charge.
     parameters: [idempotencyKey]
     body: ChargesRequest
+    retry: safe
     responses: {200: CollaborativeOrderNow}
     errors: [NotParticipant, PartNotFound, OrderRefused, InvalidOperation, RoomUnavailable]
 
@@ -84,6 +87,8 @@ operations:
     description: Only the owner may do this. The placed orders can be read as soon as the response has arrived.
     parameters: [idempotencyKey]
     body: FinalizeRequest
+    retry:
+      safe: A repeat places nothing more, also without a key.
     responses: {200: CollaborativeOrderNow}
     errors: [NotParticipant, PartNotFound, OrderRefused, InvalidOperation, RoomUnavailable]
 

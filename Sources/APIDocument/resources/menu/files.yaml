@@ -65,6 +65,7 @@ operations:
       - ifMatch
       - ifNoneMatch
     body: {application/octet-stream: {type: string, format: binary}}
+    retry: safe
     responses: {200: MenuImport}
     errors: [LimitExceeded, FilesWaiting]
 
@@ -106,6 +107,7 @@ operations:
         properties:
           image: {type: string, description: 'A file in base64, of at most 2 MiB and 4096 pixels a side.'}
           thumbnail?: {type: string | null, description: 'A file in base64, of at most 512 KiB and 1024 pixels a side.'}
+    retry: safe
     responses:
       201:
         description: The picture is stored.

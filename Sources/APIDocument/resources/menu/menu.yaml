@@ -6,6 +6,7 @@ operations:
     summary: Create or replace the menu
     parameters: [ifMatch, ifNoneMatch]
     body: MenuRequest
+    retry: safe
     responses: {200: Menu, 201: Menu}
     errors: [LimitExceeded]
 
@@ -24,6 +25,7 @@ operations:
       `available`.
     parameters: [ifMatch, ifNoneMatch]
     body: DishChange
+    retry: safe
     responses: {200: ChangedDish}
     errors: [DishNotFound]
 
@@ -33,6 +35,7 @@ operations:
     description: Tax and discount apply to all later orders, delivery only to deliveries.
     parameters: [ifMatch]
     body: MenuChargesRequest
+    retry: safe
     responses: {200: MenuCharges}
     errors: [MenuNotFound, NotNow]
 

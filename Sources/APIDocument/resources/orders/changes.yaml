@@ -12,6 +12,7 @@ operations:
     description: Causes `order.updated`.
     parameters: [ifMatch, ifNoneMatch]
     body: EstimateRequest
+    retry: safe
     responses: {200: Order}
     errors: [OrderNotFound, InvalidTransition]
 
@@ -21,6 +22,7 @@ operations:
     description: It needs no `If-Match`, so cooks can tick at the same time. Causes `order.updated`.
     parameters: [ifMatch, ifNoneMatch]
     body: TickRequest
+    retry: safe
     responses: {200: Order}
     errors: [OrderNotFound]
 
@@ -33,6 +35,10 @@ operations:
       the role `kitchen` may not change an order that has a bill. Causes `order.updated`.
     parameters: [ifMatch, ifNoneMatch]
     body: LineChangeRequest
+    retry:
+      key: >-
+        The key is `If-Match` with the order's `ETag`, so that a repeat gets 412. Without it, a repeated removal removes
+        the next line.
     responses: {200: Order}
     errors: [OrderNotFound, LineNotChanged]
 
@@ -41,6 +47,7 @@ operations:
     summary: Read what changing a line would do to the bill
     description: Nothing changes. It is refused if the change would be.
     body: LineChangeRequest
+    retry: safe
     responses: {200: ChangePreview}
     errors: [OrderNotFound, LineNotChanged]
 
@@ -55,6 +62,7 @@ operations:
     summary: Give a discount on an order, or on its table
     description: It replaces an earlier one, and 0 removes it. See docs/integrate/orders.md#discounts.
     body: DiscountRequest
+    retry: safe
     responses: {200: Order}
     errors: [OrderNotFound, NotNow]
 

@@ -49,6 +49,7 @@ operations:
       status before its last step.
     parameters: [ifMatch, ifNoneMatch]
     body: StatusRequest
+    retry: safe
     responses: {200: Order}
     errors: [OrderNotFound, InvalidTransition]
 

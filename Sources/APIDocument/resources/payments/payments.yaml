@@ -15,6 +15,7 @@ operations:
     description: A repeated request gets the same payment.
     parameters: [participantQuery]
     body: PaymentRequest
+    retry: safe
     responses:
       201: {description: The payment., body: Payment}
     errors: [PaymentNotFound, PaymentRefused, ProviderUnavailable]
@@ -24,6 +25,7 @@ operations:
     summary: Enter the bank's reference of a UPI payment
     parameters: [participantQuery]
     body: ReferenceRequest
+    retry: safe
     responses: {200: Bill}
     errors: [PaymentNotFound, BillUnchanged]
 
@@ -33,6 +35,7 @@ operations:
     description: For guests who return from the provider's page before its message has come.
     parameters: [participantQuery]
     body?: PayerRequest
+    retry: safe
     responses: {200: Bill}
     errors: [PaymentNotFound, PaymentRefused, ProviderUnavailable]
 
@@ -41,6 +44,7 @@ operations:
     summary: Take over unpaid shares, as the host or a guest at the table
     parameters: [participantQuery]
     body?: CoverRequest
+    retry: safe
     responses: {200: Bill}
     errors: [NotParticipant, BillNotFound, BillNotChanged]
 
@@ -50,6 +54,7 @@ operations:
     description: It replaces the earlier one, as far as that is not paid.
     parameters: [participantQuery]
     body: TipRequest
+    retry: safe
     responses: {200: Bill}
     errors: [NotParticipant, BillNotFound, BillNotChanged]
 
@@ -59,6 +64,7 @@ operations:
     description: A waiting kitchen begins.
     parameters: [participantQuery]
     body?: PayerRequest
+    retry: safe
     responses: {200: Bill}
     errors: [NotParticipant, BillNotFound, BillUnchanged]
 
@@ -68,6 +74,7 @@ operations:
     description: Everybody gets their money back.
     parameters: [participantQuery]
     body?: PayerRequest
+    retry: safe
     responses: {200: Bill}
     errors: [NotParticipant, BillNotFound, BillUnchanged]
 
@@ -112,6 +119,7 @@ operations:
       A sitting's id cancels all of its rounds, and a round's id only that round. It also cancels an order that waits
       for payment.
     body?: CancelRequest
+    retry: safe
     responses: {200: StaffBill}
     errors: [BillNotFound, InvalidTransition]
 
@@ -122,12 +130,14 @@ operations:
       Orders and payments stay as they are. The bill is then settled, and the meal is invoiced in full. It cannot
       be undone. See docs/restaurant/tables.md#a-party-that-does-not-pay.
     body?: WriteOffRequest
+    retry: safe
     responses: {200: StaffBill}
     errors: [BillNotFound, NotWrittenOff]
 
   POST /v1/tenants/{tenant}/payments/{payment}/confirm:
     id: confirmPayment
     summary: Say that the money of a UPI payment has arrived
+    retry: safe
     responses: {200: StaffBill}
     errors: [PaymentNotFound, InvalidTransition]
 
@@ -135,6 +145,7 @@ operations:
     id: rejectPayment
     summary: Say that the money of a UPI payment has not arrived
     description: Also for a payment that staff have confirmed by mistake.
+    retry: safe
     responses: {200: StaffBill}
     errors: [PaymentNotFound, InvalidTransition]
 
@@ -142,6 +153,7 @@ operations:
     id: endRefund
     summary: Say that staff have paid a refund back
     body?: PaidRefundRequest
+    retry: safe
     responses: {200: StaffBill}
     errors: [RefundNotFound, RefundNotByHand]
 
@@ -149,6 +161,7 @@ operations:
     id: retryRefund
     summary: Send a refund to its provider again
     description: A refund that has failed is replaced by one with a new id. One that is stuck is tried at once.
+    retry: safe
     responses: {200: StaffBill}
     errors: [RefundNotFound, InvalidTransition]
 
@@ -158,6 +171,7 @@ operations:
     description: >-
       If the bill does not have the task any more, nothing changes. The outcome must be one of the task's `outcomes`.
     body: EndedTaskRequest
+    retry: safe
     responses: {200: StaffBill}
     errors: [BillNotFound, RefundNotByHand]
 

@@ -11,6 +11,7 @@ operations:
     description: New keys are checked with their provider first.
     parameters: [ifMatch, ifNoneMatch]
     body: PaymentSettingsChange
+    retry: safe
     responses: {200: PaymentSettings}
     errors: [ProviderRefused, ProviderUnavailable]
 
@@ -20,6 +21,7 @@ operations:
     description: >-
       The provider signs it with the tenant's `webhookSecret`. Only a 2xx tells it not to send the message again.
     body: {type: object, description: As the provider describes it.}
+    retry: safe
     responses: {204: Done}
     errors: [WrongSignature, ProviderRefused, ProviderUnavailable]
 
