@@ -7,11 +7,12 @@ from playwright.sync_api import Page
 from conftest import ENTER, Server
 
 ROUND = """
-async ([code, dishes]) => {
+async ([code, dishes, notes]) => {
   const rooms = [];
   for (const [name, dishName] of dishes) {
     rooms.push(await enter(code, name));
     await rooms.at(-1).do("add_item", { dishName, quantity: 1 });
+    if (notes[name]) await rooms.at(-1).setDietaryNote(notes[name]);
   }
   await rooms[0].do("update_split", { splitType: "itemized" });
   await rooms[0].do("finalize", {});
@@ -29,9 +30,9 @@ class Party:
     def scan(self, name: str) -> dict:
         return self.server.ask("POST", "/v1/guests", {"guest": name + "x" * 20, "code": self.code})
 
-    def order(self, dishes: dict[str, str]) -> None:
-        """Places a round in which each has one dish. The first is its host."""
-        self.page.evaluate(ROUND, [self.code, list(dishes.items())])
+    def order(self, dishes: dict[str, str], notes: dict[str, str] | None = None) -> None:
+        """Places a round in which each has one dish, and maybe a dietary note. The first is its host."""
+        self.page.evaluate(ROUND, [self.code, list(dishes.items()), notes or {}])
 
     def ask(self, name: str, method: str, path: str, body: dict | None = None) -> dict:
         """Sends a guest's request below their room."""

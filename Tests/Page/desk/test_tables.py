@@ -132,7 +132,7 @@ def test_wrong_taps_at_the_till_are_ignored_or_taken_back_later(inn, four, till)
 
 
 def test_a_served_line_is_changed_after_a_payment(inn, four, till):
-    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    four.order({"Asha": "Samosa", "Bela": "Dal"}, notes={"Asha": "allergic to peanuts"})
     four.order({"Bela": "Lassi"})
     inn.move(inn.order(1), "confirmed", "preparing", "ready", "delivered")
     page = till.page

@@ -21,6 +21,9 @@ export function isAllergy(note = "") {
 /** What is said about the dish, and each note about the person. @param {string} note */
 const partsOf = (note) => note.split(/\n(?=⚠ )/);
 
+/** A line's note without those about the person, which only a placed line has. @param {string} [note] */
+export const dishNote = (note = "") => partsOf(note).filter((part) => !part.startsWith("⚠ ")).join("\n");
+
 /**
  * Allergies that hold for an order, but stand on none of its lines: they were told with a dish that has been replaced,
  * to the rider, or in another round at the table.

@@ -5,6 +5,7 @@ import { reason } from "../../shared/http.js";
 import { isListed, roundsInOrder, totalWithTips } from "../../shared/party.js";
 import { attempt, loaded, say } from "../../shared/sheet.js";
 import { clock, money, wishes } from "../../shared/text.js";
+import { dishNote } from "../data/allergies.js";
 import { ask, may } from "../data/api.js";
 import { when } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
@@ -35,6 +36,9 @@ function stateOf({ status, ending, openedAt, billRequestedAt = 0 }) {
   return [since(when(openedAt)), now].filter(Boolean).join(" · ");
 }
 
+/** @param {Parameters<typeof wishes>[0]} item */
+const choices = (item) => wishes({ ...item, customization: dishNote(item.customization) });
+
 /**
  * The board may have forgotten a round that was served long ago, so its orders are read.
  *
@@ -49,7 +53,7 @@ async function change(placed, { dishName, addedByName, ...item }, member) {
     const order = await ask(`/orders/${encodeURIComponent(id)}`);
     const index = order.items.findIndex((line) =>
       line.dishName === dishName && line.quantity === item.quantity && (line.addedBy ?? addedByName) === addedByName &&
-      wishes(line) === wishes(item)
+      choices(line) === choices(item)
     );
     if (index >= 0) return file?.changeLine(order, index, may(member, "manager"));
   }
