@@ -165,6 +165,18 @@ struct OrderBillTests: BillTesting {
     }
   }
 
+  @Test("a part's key with another amount is refused, and not confirmed with nothing booked")
+  func repeatedWithAnotherPart() throws {
+    var bill = try Self.bill([1000, 0, 0])
+    for _ in 1...2 { try bill.take(TillPayment(in: .cash, part: 2, tip: 1), id: "1", at: Self.at(1)) }
+    for other in [TillPayment(in: .cash, part: 3, tip: 1), TillPayment(in: .cash, part: 2)] {
+      #expect { try bill.take(other, id: "1", at: Self.at(2)) } throws: {
+        ($0 as? RecordRejection)?.code == .idempotencyConflict
+      }
+    }
+    #expect(owed(bill) == [800, 0, 0])
+  }
+
   @Test("staff take what they see, once")
   func taken() throws {
     var bill = try Self.bill([100, 200, 0])

@@ -43,9 +43,13 @@ extension OrderBill {
       taken.participant == nil ? shortDigest("\(id)\n\(person)") : id
     }
     if let known = payments.first(where: { $0.id == id || $0.id == paymentID($0.participant) }) {
-      guard taken.participant == (known.id == id ? known.participant : nil), known.method == taken.method else {
-        throw RecordRejection(otherRequest: "a payment")
+      let amount = try taken.part.map { part throws(RecordRejection) in
+        try currency.money(part, "part", atMost: currency.maxAmount)
+          + currency.money(taken.tip ?? 0, "tip", atMost: currency.maxAmount)
       }
+      guard taken.participant == (known.id == id ? known.participant : nil), known.method == taken.method,
+        amount == nil || amount == known.amount
+      else { throw RecordRejection(otherRequest: "a payment") }
       return
     }
     let payer = taken.participant ?? (people.count == 1 ? people[0] : .table)
