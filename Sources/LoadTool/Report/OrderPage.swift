@@ -83,9 +83,16 @@ extension RateSearch {
       [
         "\($0.ordersPerSecond) orders/s",
         "p99 \($0.p99Millis) ms" + ($0.waitP99Millis.map { ", of the worst step \($0) ms" } ?? ""),
-        $0.isKept ? "kept" : $0.hasErrors ? "not kept: errors" : "not kept",
+        outcome(of: $0),
       ]
     }
+  }
+
+  private func outcome(of step: Step) -> String {
+    if step.isKept { return "kept" }
+    if step.hasErrors { return "not kept: errors" }
+    return max(step.p99Millis, step.waitP99Millis ?? 0) > p99Millis
+      ? "not kept" : "not kept: too few orders reached the desks"
   }
 
   package var conclusion: String {
