@@ -11,8 +11,8 @@ PYTHON = '$(TOOLS)/bin/python'
 HAS_RELEASE = $(wildcard bin/swift-backtrace)
 # `make run` keeps the kind of build that is in bin/.
 BUILD = $(if $(HAS_RELEASE),release,debug)
-# Only from the command line, because the environment may use this name.
-FOLDER =
+# Only from the command line, because the drills read this name from the environment.
+TEST_FOLDER = $(if $(filter command,$(origin FOLDER)),$(FOLDER))
 
 # No target is a file. `setup-GROUP` installs a group of .ci/setup.
 .PHONY: $(shell grep -o '^[a-z-]*:' $(MAKEFILE_LIST) | tr -d :)
@@ -35,8 +35,8 @@ run-build-%:
 ## Most used
 run: run-build-$(BUILD) ## build and serve, with data in ./data; LISTEN=127.0.0.1:1999, BUILD=debug or release
 	bin/stonepot serve --listen '$(LISTEN)' --store '$(STORE)' --sample-restaurant
-test: setup-test $(if $(FOLDER)$(value ONLY),,setup-chromium) page-list ## run the tests; FOLDER=Tests/Restaurant/OrderingTests builds only those, ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
-	$(if $(FOLDER)$(value ONLY),.ci/test-swift '$(or $(FOLDER),Tests)' '$(value ONLY)',.ci/test)
+test: setup-test $(if $(TEST_FOLDER)$(value ONLY),,setup-chromium) page-list ## run the tests; FOLDER=Tests/Restaurant/OrderingTests builds only those, ONLY=REGEX selects Swift tests, ROUNDS=5 runs random ones longer
+	$(if $(TEST_FOLDER)$(value ONLY),.ci/test-swift '$(or $(TEST_FOLDER),Tests)' '$(value ONLY)',.ci/test)
 format: setup-tools page-list ## format the sources
 	.ci/lint --format
 api: setup-test page-list ## generate the route table, openapi.json, docs/reference and the client's types
