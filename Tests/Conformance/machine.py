@@ -7,6 +7,7 @@ import os
 import pathlib
 import re
 import resource
+import shlex
 
 from server import HOST, ROOT, call, expect, free_port
 
@@ -120,7 +121,7 @@ class Unit:
     def environment(self):
         """The environment file, which systemd reads as root."""
         path = self.settings["EnvironmentFile"].replace("/etc/", f"{self.machine.folder}/etc/")
-        return dict(line.split("=", 1) for line in pathlib.Path(path).read_text().splitlines())
+        return dict(word.split("=", 1) for word in shlex.split(pathlib.Path(path).read_text()))
 
     def start(self):
         home = self.machine.folder / "var/lib/stonepot"
