@@ -81,7 +81,7 @@ export function plates(order, entry, watch) {
     const dishes = order.items.filter(({ addedBy }) => addedBy === id || id === order.ownerId && !here.has(addedBy));
     const charges = (parts.find(({ participantId }) => participantId === id)?.lines ?? [])
       .map(({ kind, amount }) => [kind, kind === "discount" ? -amount : amount]);
-    const lines = linesOf(order, dishes, Object.fromEntries(charges), toMinor(amount, currency));
+    const lines = linesOf(order, dishes, Object.fromEntries(charges), toMinor(amount, currency), id);
     const line = {
       face: face({ id, name }),
       how: make("small", null, payment(id)),

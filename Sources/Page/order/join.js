@@ -89,7 +89,9 @@ async function grant({ first = [], again = [], offered = [], invites, isNew }, p
   /** @param {Again[]} items */
   const repeat = async (items) => (await pending(import("../shared/choose-dish.js"))).orderAgain(items, session);
   if (offered.length > 0) {
-    say(words.lastOrder(dishNames(offered)), { label: words.sameAgain, act: () => repeat(offered) });
+    document.body.classList.add("offers-again");
+    const stays = () => session.mine.length === 0 && !session.hasEnded && !session.isOut;
+    say(words.lastOrder(dishNames(offered)), { label: words.sameAgain, act: () => repeat(offered), stays });
   }
   if (first.length + again.length === 0 && !invites || !await session.enter()) return;
   // The first to join is the host, so join before anybody else has the link.

@@ -19,7 +19,10 @@ const mostRounded = 4;
 /** @param {Line[]} lines */
 const sum = (lines) => lines.reduce((sum, { amount }) => sum + amount, 0);
 
-/** @param {"delivery" | "tip" | "discount" | "tax" | "rounding" | "ofOthers" | "byOthers"} key @param {number} amount */
+/**
+ * @param {"delivery" | "tip" | "discount" | "tax" | "rounding" | "ofOthers" | "byOthers" | "adjusted"} key
+ * @param {number} amount
+ */
 const line = (key, amount) => amount === 0 ? [] : [{ key, text: words[key], amount }];
 
 /**
@@ -61,14 +64,18 @@ export function byRate(order, amount) {
  * @param {readonly Item[]} items The dishes that the bill lists.
  * @param {Partial<Record<"tax" | "delivery" | "tip" | "discount", number>>} charges A discount is positive.
  * @param {number} total
+ * @param {string} [id] The participant whose part it is.
  * @returns {Line[]}
  */
-export function linesOf(order, items, { tax = 0, delivery = 0, tip = 0, discount = 0 }, total) {
+export function linesOf(order, items, { tax = 0, delivery = 0, tip = 0, discount = 0 }, total, id) {
   const dishes = items.reduce((sum, item) => sum + itemCost(item, order.currency), 0);
   // People who split a bill equally, or pay for others, do not pay for their own dishes.
   const rest = total - (dishes + tax + delivery + tip - discount);
+  // Otherwise it is left from a change by staff: the server divides only the difference, and the page all charges anew.
+  const paysOwn = id && order.splitType === "itemized" &&
+    !order.payers?.some(({ participantId, payerId }) => participantId === id || payerId === id);
   const lines = [
-    ...Math.abs(rest) > mostRounded ? line(rest > 0 ? "ofOthers" : "byOthers", rest) : [],
+    ...Math.abs(rest) > mostRounded ? line(paysOwn ? "adjusted" : rest > 0 ? "ofOthers" : "byOthers", rest) : [],
     ...line("discount", -discount),
     ...taxLines(order, tax),
     ...line("delivery", delivery),

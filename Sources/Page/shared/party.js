@@ -18,6 +18,14 @@ export const wholeTable = "counter";
  */
 export const isListed = ({ participantId, share, paid }) => participantId !== wholeTable || share > 0 || Boolean(paid);
 
+/**
+ * The table itself is no person, but somebody sits at a table whose waiter has taken all orders.
+ *
+ * @param {readonly { participantId: string }[]} people
+ */
+export const headCount = (people) =>
+  people.filter(({ participantId }) => participantId !== wholeTable).length || people.length;
+
 /** The server lists rounds as they were placed, but a round gets its number when it begins. @param {Sitting} sitting */
 export const roundsInOrder = ({ rounds }) =>
   rounds.toSorted((one, other) => one.round - other.round || one.placedAt - other.placedAt);

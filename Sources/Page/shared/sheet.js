@@ -126,7 +126,7 @@ export const hush = () => shown?.remove();
  * Shows a message for some seconds, with an action, and announces it to screen readers.
  *
  * @param {string} text
- * @param {{ label: string, act: () => void }} [action]
+ * @param {{ label: string, act: () => void, stays?: () => boolean }} [action] The message is shown for as long as it `stays`.
  */
 export function say(text, action) {
   shown?.remove();
@@ -142,7 +142,10 @@ export function say(text, action) {
   shown = toast;
   // Content behind an open dialog is not visible or audible.
   ([...document.querySelectorAll("dialog[open]")].at(-1) ?? document.body).append(toast);
-  const end = () => toast.contains(document.activeElement) ? setTimeout(end, 1000) : toast.remove();
+  const end = () =>
+    toast.isConnected && (toast.contains(document.activeElement) || action?.stays?.())
+      ? setTimeout(end, 1000)
+      : toast.remove();
   // Long messages take longer to read.
   setTimeout(end, Math.max(action ? 8000 : 4000, text.length * 100));
 }

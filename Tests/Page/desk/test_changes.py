@@ -18,6 +18,7 @@ def desk(serve) -> Server:
     """A restaurant that takes money at the till."""
     server = serve()
     dishes = [{"id": name, "name": name, "type": "veg", "price": price} for name, price in PRICES.items()]
+    dishes[list(PRICES).index("Chicken")]["allergens"] = ["cashew", "milk"]
     server.ask("PUT", f"{BASE}/menu", {"dishes": dishes})
     server.ask("PATCH", SETTINGS, {"ways": ["till"]})
     return server
@@ -112,6 +113,7 @@ def test_a_line_that_somebody_else_has_removed_is_not_mistaken_for_the_next(desk
 
 
 def test_a_dearer_dish_costs_more_only_if_the_guest_agrees(desk, staff):
+    desk.ask("PUT", f"{BASE}/menu/charges", {"tax": {"rates": [{"name": "GST", "rate": 5}]}})
     order = take(desk, ("Mutton", 1), name="Meera")
     page = open_view(desk, staff)
     press(page, "More: #1")
@@ -120,11 +122,27 @@ def test_a_dearer_dish_costs_more_only_if_the_guest_agrees(desk, staff):
     press(page, "Replace")
     pick(page, "Prawns")
     expect(page.locator(".effects")).to_have_text("The total stays the same.")
-    page.get_by_role("switch", name="The guest agrees to pay ₹80 more").check()
-    expect(page.locator(".effects")).to_have_text("Meera pays ₹80 more.")
+    page.get_by_role("switch", name="The guest agrees to pay ₹84 more").check()
+    expect(page.locator(".effects")).to_have_text("Meera pays ₹84 more.")
     press(page, "Update order")
     expect(page.locator(".card")).to_contain_text("Prawns")
-    assert read(desk, order)["total"] == 500
+    assert read(desk, order)["total"] == 525
+
+
+def test_a_replacement_shows_its_allergens_beside_the_guests_note(desk, staff):
+    take(desk, items=[{"dishName": "Mutton", "customization": "allergic to cashew"}])
+    page = open_view(desk, staff)
+    press(page, "More: #1")
+    press(page, "Change Mutton")
+    press(page, "Replace")
+    both = re.compile("allergic to cashew.*Chicken.*Allergens: cashew, milk")
+    expect(page.get_by_role("dialog", name="Instead of Mutton")).to_contain_text(both)
+    check(page)
+    pick(page, "Chicken")
+    expect(page.locator(".becomes")).to_contain_text("1 × Chicken · allergic to cashewAllergens: cashew, milk")
+    check(page)
+    press(page, "Remove")
+    expect(page.locator(".change-line")).not_to_contain_text("Allergens")
 
 
 @pytest.mark.parametrize("begins", ["finalized", "paid"])

@@ -1,10 +1,13 @@
 """Taking back what has got out, and who may cancel an order, at the desk."""
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from bills import BASE, SETTINGS, bill_of
-from conftest import TABLET, Person, Server, check, press
+from conftest import TABLET, Person, Server, check, idle, press
+from desks import line
 
 OPERATOR = "the operator's token of the tests"
 ASHA, RAVI = "9876543210", "9876543211"
@@ -73,18 +76,19 @@ def test_the_till_cancels_one_persons_order_and_is_told_their_refund(desk, staff
     for share in bill_of(desk, group, OPERATOR)["shares"]:
         post(desk, f"/bills/{group}/payments", {"participantId": share["participantId"], "method": "cash"})
 
-    def ask_to_cancel(member: Person, role: str) -> Page:
-        page = sign_in(desk, member, role)
-        press(page, "More: #2")
-        press(page, "Cancel this order")
-        return page
+    post(desk, "/orders", {"phone": ASHA, "orderType": "takeaway", "items": [line("Dal")]})
+    page = sign_in(desk, person("Kabir", **TABLET), "kitchen")
+    changes = page.get_by_role("button", name=re.compile("Change Dal|Cancel this order"))
+    press(page, "More: #3")
+    expect(idle(page).locator(changes)).to_have_count(2)
+    press(page, "Close")
+    press(page, "More: #2")
+    expect(page.get_by_text("Only the till or a manager can change or cancel it")).to_be_visible()
+    expect(changes).to_have_count(0)
 
-    cook = person("Kabir", **TABLET)
-    cook.expects(403)
-    page = ask_to_cancel(cook, "kitchen")
-    expect(page.get_by_text("Only the till or a manager can change or cancel it").first).to_be_visible()
-
-    page = ask_to_cancel(staff, "till")
+    page = sign_in(desk, staff, "till")
+    press(page, "More: #2")
+    press(page, "Cancel this order")
     expect(page.get_by_text("Ravi gets ₹200 back.")).to_be_visible()
     press(page, "Cancel this order")
     expect(page.get_by_role("button", name="Undo")).to_be_visible()

@@ -114,6 +114,15 @@ def test_the_till_divides_by_amounts_takes_everything_and_undoes_it(inn, four, t
     assert [sitting["owed"] for sitting in inn.ask("GET", "/sittings")["sittings"]] == [240]
 
 
+def test_a_part_that_everybody_has_paid_is_no_further_person(inn, four, till):
+    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    inn.ask("POST", f"/bills/{inn.order()['sittingId']}/payments", {"all": True, "method": "cash", "part": 100})
+    till.page.get_by_role("link", name="Tables").click()
+    expect(tile(till.page, "4")).to_contain_text("1 round2 people")
+    till.page.get_by_role("link", name="Payments").click()
+    expect(till.page.get_by_role("link", name="Table 4")).to_contain_text("2 people")
+
+
 def test_wrong_taps_at_the_till_are_ignored_or_taken_back_later(inn, four, till):
     four.order({"Asha": "Samosa", "Bela": "Dal"})
     page = till.page

@@ -93,6 +93,38 @@ def test_a_lost_phone_is_replaced_and_its_unpaid_share_is_one_tap_away(serve, pe
     expect(ravi.page.locator(".groups")).to_contain_text("Make a group")
 
 
+def test_a_new_member_sees_that_an_order_has_begun(serve, person):
+    server = Inn(serve).server
+    asha, ravi = person("Asha"), person("Ravi")
+    ravi.context.clock.install()
+    join(ravi, create(server, asha))
+    press(asha.page, "Order with Family")
+    expect(asha.page.get_by_role("button", name="Add Dal")).to_be_visible()
+    ravi.context.clock.run_for(15_000)
+    expect(ravi.page.locator(".circles")).to_contain_text("Ordering now")
+
+
+def test_the_last_dishes_are_offered_until_the_reader_has_chosen(serve, person):
+    inn = Inn(serve)
+    asha = person("Asha", viewport={"width": 360, "height": 500})
+    asha.context.clock.install()
+    create(inn.server, asha)
+    press(asha.page, "Order with Family")
+    asha.add("Dal")
+    asha.wait_for_dish("Dal")
+    place(asha)
+    inn.order()
+    asha.open(f"{inn.server.url}/at/t/me")
+    press(asha.page, "Order with Family")
+    again = asha.page.locator(".toast").get_by_role("button", name="The same again")
+    expect(again).to_be_visible()
+    asha.context.clock.run_for(12_000)
+    expect(again).to_be_visible()
+    # The last dish, at the end of the page.
+    asha.add("Lassi")
+    expect(again).to_be_hidden()
+
+
 def test_an_invitation_by_number_says_whether_a_message_is_sent(serve, person, pushes: PushService):
     inn = Inn(serve, "--webhook-private-addresses")
     asha, ravi = person("Asha"), person("Ravi")

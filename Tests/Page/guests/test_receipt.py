@@ -7,6 +7,7 @@ from urllib.parse import parse_qs, urlparse
 import pytest
 from playwright.sync_api import expect
 
+from bills import UPI
 from conftest import Person, check, idle, meet, press
 from inn import Inn, entry, payment, place, receipt
 
@@ -86,6 +87,25 @@ def test_a_later_delivery_says_for_when_and_shows_the_address_only_to_who_entere
     expect(receipt(ravi).locator(".steps li").last).to_have_text("Delivered")
     press(ravi.page, "Pay ₹200")
     expect(payment(ravi)).to_contain_text("Pay when your order arrives.")
+
+
+def test_a_payment_that_is_being_checked_is_not_demanded_again(inn, person, staff):
+    inn.takes("till", "upi", upi=UPI)
+    asha, ravi = person("Asha"), person("Ravi")
+    meet(inn.server, asha, ravi, ("Samosa", "Dal"))
+    want(inn, asha, "delivery")
+    place(asha)
+    press(ravi.page, "Pay ₹200")
+    press(ravi.page, "UPI With any UPI app")
+    ravi.page.get_by_label("Paid? Enter the UPI reference number").fill("412345678901")
+    press(ravi.page, "I have paid")
+    expect(payment(ravi)).to_contain_text("The restaurant is checking your payment.")
+
+    staff.open(inn.ask("POST", "/staff", {"name": "Tara", "role": "till"})["url"])
+    staff.page.evaluate("window.print = () => {}")
+    press(staff.page, "More: #1")
+    press(staff.page, "Kitchen ticket")
+    expect(staff.page.locator(".paper")).to_contain_text("Collect ₹40₹200 by UPI is being checked: ask the till")
 
 
 def test_a_group_that_can_only_pay_at_the_door_has_no_deadline(inn, person):

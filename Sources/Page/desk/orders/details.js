@@ -80,6 +80,9 @@ export async function show(order, board) {
       partPlace.replaceWith(payments.element);
       linkPlace.replaceWith(billLink(late.orderId, close));
     });
+    const lines = dishes(order, order.status === "cancelled" ? undefined : change);
+    const cancelling = isUnfinished(order) && button(words.cancelOrder, closing(() => cancel(order, board)), "danger");
+    if (!may(board.member, "till") && order.status !== "cancelled") leaveToTill(order, lines, cancelling);
     return [
       make("p.hint", null, facts.filter(Boolean).join(" · ")),
       order.status === "cancelled" &&
@@ -89,7 +92,7 @@ export async function show(order, board) {
         [words.status_cancelled, words.commonReason(order.reason ?? "")].filter(Boolean).join(": "),
       ),
       payments?.element ?? partPlace,
-      dishes(order, order.status === "cancelled" ? undefined : change),
+      lines,
       !hasEnded(order) && estimate(order, board),
       reach(order, board.member),
       make(
@@ -108,12 +111,27 @@ export async function show(order, board) {
         "div.ways",
         null,
         order.status !== "pending" && button(words.back, closing(() => board.moveBack(order))),
-        isUnfinished(order) && button(words.cancelOrder, closing(() => cancel(order, board)), "danger"),
+        cancelling,
       ),
     ];
   });
   endWaiting();
   payments?.end();
+}
+
+/**
+ * Takes away the buttons that a cook would be refused. Cooks cannot read bills, but only an order with a bill has a balance.
+ *
+ * @param {PlacedOrder} order
+ * @param {HTMLElement} lines
+ * @param {HTMLElement | false} cancelling
+ */
+async function leaveToTill({ id }, lines, cancelling) {
+  const { owed } = await ask(`/orders/${encodeURIComponent(id)}/balance`).catch(() => ({}));
+  if (owed === undefined) return;
+  for (const one of lines.querySelectorAll("button")) one.remove();
+  if (cancelling) cancelling.remove();
+  lines.after(make("p.hint", null, words.tillChanges));
 }
 
 /** Who gets what. @param {PlacedOrder} order @param {(line: Line) => () => void} [change] */

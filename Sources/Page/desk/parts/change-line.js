@@ -1,9 +1,10 @@
 import { changeLine as send, previewChange } from "../../client/placed.js";
-import { itemOf } from "../../shared/dishes.js";
+import { allergenLine, itemOf } from "../../shared/dishes.js";
 import { button, make, stepper, toggle, write } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { money, wishes } from "../../shared/text.js";
+import { isAllergy } from "../data/allergies.js";
 import { ask } from "../data/api.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
@@ -11,9 +12,12 @@ import { sendForm } from "./form.js";
 import { dishList, quickChoice, readMenu } from "./pick-dish.js";
 import { effects, reasonField, storedReason, whyNot } from "./reason.js";
 
-/** @import { Line, Placed, WantedChange } from "../../client/placed.js" */
+/**
+ * @import { Line, Placed, WantedChange } from "../../client/placed.js"
+ * @import { Dish } from "../../shared/dishes.js"
+ */
 
-/** @typedef {ReturnType<typeof itemOf>} Replacement */
+/** @typedef {ReturnType<typeof itemOf> & { dish: Dish }} Replacement */
 
 /**
  * Removes, reduces or replaces a line of an order. Staff see what that does to the bill before they confirm it.
@@ -32,6 +36,7 @@ export function changeLine(order, index, mayComp = false) {
   let isFree = false;
 
   const result = make("p.result");
+  const allergens = make("div");
   const counter = stepper({ fewer: words.fewer, more: words.oneMore }, (step) => {
     const [least, most] = replacement ? [1, 99] : [0, line.quantity - 1];
     quantity = Math.min(most, Math.max(least, quantity + step));
@@ -44,7 +49,11 @@ export function changeLine(order, index, mayComp = false) {
     if (picked) take(picked, picked.quantity);
   });
   const comp = button(words.till.free, () => take(undefined, line.quantity, true));
-  const extra = make("div");
+  const extra = toggle("", false, (isOn) => {
+    chargesExtra = isOn;
+    preview();
+  });
+  extra.hidden = true;
   const reasons = make("div", null, reasonsFor(false));
   const outcome = make("ul.effects", { "aria-live": "polite" });
 
@@ -66,12 +75,26 @@ export function changeLine(order, index, mayComp = false) {
   let previews = 0;
   const preview = async () => {
     const number = ++previews;
-    const lines = await previewChange(ask, order, index, wanted(words.changeReasons[0])).then(
-      (preview) => [...preview.isCancelled ? [words.lastLine] : [], ...effects(preview)],
-      (error) => [whyNot(error)],
-    );
-    if (number === previews) outcome.replaceChildren(...lines.map((text) => make("li", null, text)));
+    const change = wanted(words.changeReasons[0]);
+    const chosen = previewChange(ask, order, index, change);
+    // Only the server knows what a dearer dish adds with taxes and discounts.
+    const charged = isDearer() &&
+      (chargesExtra ? chosen : previewChange(ask, order, index, { ...change, chargesExtra: true }));
+    const [lines, more] = await Promise.all([
+      chosen.then(
+        (preview) => [...preview.isCancelled ? [words.lastLine] : [], ...effects(preview)],
+        (error) => [whyNot(error)],
+      ),
+      charged ? charged.then(({ difference }) => difference, () => 0) : 0,
+    ]);
+    if (number !== previews) return;
+    outcome.replaceChildren(...lines.map((text) => make("li", null, text)));
+    write(extra.children[0], words.chargeExtra(money(more, order.currency)));
+    extra.hidden = more <= 0;
+    /** @type {HTMLInputElement} */ (extra.control).checked = chargesExtra &&= more > 0;
   };
+
+  const isDearer = () => replacement !== undefined && replacement.price * quantity > line.price * line.quantity;
 
   const update = () => {
     const pressed = isFree ? comp : replacement ? replace : quantity === 0 ? remove : reduce;
@@ -79,14 +102,8 @@ export function changeLine(order, index, mayComp = false) {
     counter.hidden = quantity === 0 || isFree;
     write(counter.children[1], `${quantity}`);
     write(result, quantity === 0 ? "" : described({ ...(replacement ?? line), quantity }));
-    const more = replacement ? replacement.price * quantity - line.price * line.quantity : 0;
-    chargesExtra &&= more > 0;
-    const label = words.chargeExtra(money(Math.round(more * 1000) / 1000, order.currency));
-    extra.hidden = more <= 0;
-    extra.replaceChildren(toggle(label, chargesExtra, (isOn) => {
-      chargesExtra = isOn;
-      preview();
-    }));
+    allergens.replaceChildren(replacement && allergenLine(replacement.dish) || "");
+    chargesExtra &&= isDearer();
     preview();
   };
 
@@ -102,7 +119,7 @@ export function changeLine(order, index, mayComp = false) {
         replace,
         mayComp && line.price > 0 && comp,
       ),
-      make("div.becomes", null, result, counter),
+      make("div.becomes", null, make("div", null, result, allergens), counter),
       extra,
       reasons,
       outcome,
@@ -138,9 +155,10 @@ function described(line) {
 async function pickReplacement({ dishName, quantity, customization }) {
   const menu = await readMenu();
   return menu && sheet(words.insteadOf(dishName), (/** @type {(picked?: Replacement) => void} */ close) => [
+    customization && make(isAllergy(customization) ? "p.warning" : "p.hint", null, customization),
     dishList(menu, async (dish) => {
       const choice = await quickChoice(menu, dish, { quantity, options: [], note: customization });
-      if (choice) close(itemOf(dish, choice));
+      if (choice) close({ ...itemOf(dish, choice), dish });
     }),
   ]);
 }

@@ -13,6 +13,7 @@ import { attempt } from "../../shared/sheet.js";
 import { dayAndTime, locale, money, wishes } from "../../shared/text.js";
 import { otherAllergies } from "../data/allergies.js";
 import { ask } from "../data/api.js";
+import { claimedFor } from "../data/balance.js";
 import { overpaid, paid } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf, phoneOf, placeOf } from "../data/orders.js";
@@ -104,15 +105,28 @@ const allergies = (items, rounds) =>
     make("strong.remark", null, `${[words.allergy, name].filter(Boolean).join(" · ")}: ${note}`)
   );
 
-/** What the rider must collect. Without a bill that is the total. @param {PlacedOrder} order */
-async function toCollect({ id, orderType, status, total, currency }) {
-  if (orderType !== "delivery" || status === "cancelled") return "";
+/**
+ * What the rider must collect. Without a bill that is the total.
+ *
+ * @param {PlacedOrder} order
+ * @param {Bill} [bill] Cooks may not read it.
+ * @returns {Promise<string[]>}
+ */
+async function toCollect(order, bill) {
+  const { id, orderType, status, total, currency } = order;
+  if (orderType !== "delivery" || status === "cancelled") return [];
   try {
     const { owed = total } = await ask(`/orders/${encodeURIComponent(id)}/balance`);
-    return owed > 0 ? words.paper.collect(money(owed, currency)) : words.paper.prepaid;
+    if (owed <= 0) return [words.paper.prepaid];
+    const claimed = bill ? claimedFor(bill, order) : 0;
+    const rest = sum([owed, -claimed], currency);
+    return [
+      ...rest > 0 ? [words.paper.collect(money(rest, currency))] : [],
+      ...claimed > 0 ? [words.paper.beingChecked(money(claimed, currency))] : [],
+    ];
   } catch {
     // The kitchen needs its ticket even without a connection.
-    return words.paper.checkPayment;
+    return [words.paper.checkPayment];
   }
 }
 
@@ -122,7 +136,7 @@ async function toCollect({ id, orderType, status, total, currency }) {
  * @param {PlacedOrder} order
  * @param {Recipient} to
  * @param {PlacedOrder[]} rounds
- * @param {string} payment
+ * @param {string[]} payment
  */
 const ticket = (order, to, rounds, payment) =>
   make(
@@ -136,7 +150,7 @@ const ticket = (order, to, rounds, payment) =>
       whereAndWhen(order),
       order.startAt && make("p", null, words.paper.startAt(clock(order.startAt))),
       reach(order, to),
-      payment && make("p.where", null, payment),
+      payment.map((line) => make("p.where", null, line)),
       make("time", null, dayAndTime(order.createdAt)),
     ),
     allergies(order.items, rounds),
@@ -221,7 +235,9 @@ export async function print(kind, order, bill, rounds = []) {
   if (kind === "invoice") return printPages(await invoicePages(await issueInvoice(ask, order.id), order, bill));
   const to = await recipient(order);
   const all = [order, ...rounds];
-  return printPages(kind === "ticket" ? [ticket(order, to, all, await toCollect(order))] : labels(order, to, all));
+  return printPages(
+    kind === "ticket" ? [ticket(order, to, all, await toCollect(order, bill))] : labels(order, to, all),
+  );
 }
 
 /** Opens the browser's print dialog with one invoice or credit note. @param {Invoice} invoice */

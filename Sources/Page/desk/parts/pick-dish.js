@@ -1,5 +1,5 @@
 import { askChoice } from "../../shared/choose-dish.js";
-import { dietMark, folded, hasChoices } from "../../shared/dishes.js";
+import { allergenLine, dietMark, folded, hasChoices } from "../../shared/dishes.js";
 import { list, make, searchField } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
 import { ofRestaurant, WiderSearch } from "../../shared/search.js";
@@ -41,6 +41,7 @@ export function dishList({ currency, dishes }, pick) {
         dietMark(dish),
         make("span", null, dish.name),
         make("span", null, dish.available ? money(least, currency) : words.soldOut),
+        allergenLine(dish),
       ),
     );
   };

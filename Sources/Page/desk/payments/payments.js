@@ -1,5 +1,6 @@
 import { button, list, make, searchField, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
+import { headCount } from "../../shared/party.js";
 import { money } from "../../shared/text.js";
 import { titleOf, when } from "../data/bill-facts.js";
 import { words } from "../data/words.js";
@@ -81,7 +82,7 @@ function billList(bills, orders) {
         refill(row.firstElementChild, [
           make("b", null, titleOf(bill, orders)),
           make("span", null, money(bill.total, bill.currency)),
-          make("small", null, `${when(bill.createdAt)} · ${words.people(bill.shares.length)}`),
+          make("small", null, `${when(bill.createdAt)} · ${words.people(headCount(bill.shares))}`),
           make("small", null, bill.owed > 0 ? words.missing(money(bill.owed, bill.currency)) : stateOf(bill)),
         ]),
     );

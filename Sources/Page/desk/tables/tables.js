@@ -1,7 +1,7 @@
 import { openTable } from "../../client/sitting.js";
 import { button, list, make, write } from "../../shared/dom.js";
 import { reason } from "../../shared/http.js";
-import { isListed, totalWithTips } from "../../shared/party.js";
+import { headCount, totalWithTips } from "../../shared/party.js";
 import { attempt } from "../../shared/sheet.js";
 import { clock, money } from "../../shared/text.js";
 import { ask } from "../data/api.js";
@@ -116,7 +116,7 @@ class Floor {
         make("b", null, groupOf(bill)),
         make("span", null, words.missing(money(bill.owed, bill.currency))),
         make("small", null, when(bill.createdAt)),
-        make("small", null, words.people(bill.shares.filter(isListed).length)),
+        make("small", null, words.people(headCount(bill.shares))),
       ]));
   }
 
@@ -148,7 +148,7 @@ function taken(sitting) {
       make("span.sum", null, money(total, currency)),
       owed < total && make("span", null, words.missing(money(owed, currency))),
       make("span", null, say.rounds(rounds.length)),
-      make("span", null, words.people(people.filter(isListed).length)),
+      make("span", null, words.people(headCount(people))),
     ],
     make("time", null, say.since(clock(openedAt))),
   );

@@ -44,6 +44,16 @@ Deno.test("a person's bill names what is rounded, and what they pay for others",
   same(texts(linesOf(order, order.items, { tax: 3470 }, 72870)), ["CGST 2.5 % 1735", "SGST 2.5 % 1735"]);
 });
 
+Deno.test("who pays for their own dishes shares nothing, also if a change has left a difference", () => {
+  // The tax on the delivery fee was divided by the dishes that were ordered first.
+  const order = orderOf([200, 200], "itemized");
+  const first = (/** @type {number} */ total, payers = [{}]) =>
+    texts(linesOf({ ...order, payers }, order.items.slice(1), { tax: 1000 }, total, "1"))[0];
+  same([first(21086), first(20914)], ["Adjustment after changes 86", "Adjustment after changes -86"]);
+  same(first(42000, [{ participantId: "0", payerId: "1" }]), "Share of others' items 21000");
+  same(first(0, [{ participantId: "1", payerId: "0" }]), "Paid by others -21000");
+});
+
 Deno.test("the lines of each share add up, with equal halves of the tax", () => {
   let seed = 7;
   const below = (/** @type {number} */ end) => (seed = seed * 48271 % 2147483647) % end;

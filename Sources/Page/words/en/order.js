@@ -127,6 +127,7 @@ export default {
   rounding: "Round off",
   ofOthers: "Share of others' items",
   byOthers: "Paid by others",
+  adjusted: "Adjustment after changes",
   items: "Your items",
   part: "Your subtotal",
   amount: "Agreed amount",

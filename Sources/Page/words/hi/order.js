@@ -102,6 +102,7 @@ export default {
   rounding: "राउंड ऑफ़",
   ofOthers: "दूसरों की डिश में हिस्सा",
   byOthers: "दूसरों ने दिया",
+  adjusted: "बदलाव के बाद का अंतर",
   items: "आपकी डिशें",
   part: "डिशों में आपका हिस्सा",
   amount: "जैसा तय हुआ",

@@ -12,6 +12,8 @@ export default {
   paper: {
     /** @param {string} amount */
     collect: (amount) => `Collect ${amount}`,
+    /** @param {string} amount */
+    beingChecked: (amount) => `${amount} by UPI is being checked: ask the till`,
     prepaid: "Paid: collect nothing",
     checkPayment: "Ask the till what to collect",
     unpaid: "Unpaid (written off)",

@@ -10,6 +10,7 @@ export default {
   thanks: "धन्यवाद!",
   paper: {
     collect: (amount) => `${amount} लेने हैं`,
+    beingChecked: (amount) => `UPI के ${amount} की जाँच बाक़ी है: काउंटर से पूछें`,
     prepaid: "भुगतान हो चुका: कुछ न लें",
     checkPayment: "काउंटर से पूछें कि कितना लेना है",
     unpaid: "भुगतान नहीं मिला (राइट ऑफ़)",
