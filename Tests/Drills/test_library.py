@@ -41,6 +41,17 @@ def test_a_load_checks_more_events_than_a_room_replays(tmp_path, monkeypatch, sc
     assert (done.returncode, text in done.stdout) == (code, True), done.stdout + done.stderr
 
 
+def test_a_load_without_the_token_secret_says_what_it_lacks(tmp_path):
+    Path("commands.json").write_text(json.dumps(VOTE))
+    server = Server(tmp_path, "--auth=token", f"--token-secret={'x' * 32}", program="vote")
+    with server.process:
+        command = [BUILT, "load", "commands.json", f"--url={server.url}"]
+        done = subprocess.run(command, capture_output=True, text=True, timeout=600, check=False)
+    assert done.returncode == 2
+    assert "refused: 401 unauthorized" in done.stderr
+    assert "--token-secret-file" in done.stderr
+
+
 def test_a_partition_on_a_given_postgres_leaves_nothing_there():
     Path("commands.json").write_text(json.dumps(COUNTER))
     arguments = ["partition-both", f"--program={Path(BUILT).with_name('test-rooms')}", "--commands=commands.json"]

@@ -70,7 +70,7 @@ final class DrillClient: DialedClient {
 
   func webSocketFailed(_ error: any Error) {
     handler = nil
-    worker.missedServer(error)
+    worker.missedServer(error, at: gateway)
     note(.failed("\(error)"))
     comeBack()
   }

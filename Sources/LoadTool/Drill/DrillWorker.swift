@@ -28,6 +28,7 @@ final class DrillWorker: LoadWorking {
   private let ready: EventLoopPromise<Void>
   /// Whether any server has accepted a client.
   private var hasMetServer = false
+  private var unauthorizedGateways: Set<Int> = []
   /// Why the last client could not connect.
   private var lastFailure = "no server has answered"
   private var unprepared: Int
@@ -104,9 +105,14 @@ final class DrillWorker: LoadWorking {
 
   func metServer() { hasMetServer = true }
 
-  func missedServer(_ error: any Error) {
+  func missedServer(_ error: any Error, at gateway: Int) {
     lastFailure = "\(error)"
     met(RateLimit(upgradeError: error))
+    guard !hasMetServer, case WebSocketClientError.refused(let response) = error, response.status == 401 else { return }
+    unauthorizedGateways.insert(gateway)
+    if unauthorizedGateways.count == gateways.count {
+      failSetup("no client could connect: \(error). Put the servers' token secret into --token-secret-file")
+    }
   }
 
   func met(_ limit: RateLimit?) { if let limit { rateLimits.insert(limit.rawValue) } }
