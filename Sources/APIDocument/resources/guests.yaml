@@ -222,6 +222,7 @@ schemas:
       isWaiting?: {type: boolean, description: True while the kitchen waits for payments; otherwise missing.}
       placed: {type: array, items: PlacedSummary}
       owed?: {type: number, description: 'What the guest still has to pay, if anything. At a table it is for all rounds.'}
+      claimed?: {type: number, description: The part of `owed` whose UPI payment staff are checking.}
       circle?:
         properties:
           name: Name

@@ -398,6 +398,7 @@ schemas:
       placed: {type: array, items: PlacedSummary}
       isWaiting?: {type: boolean, description: True while the kitchen waits for payments; otherwise missing.}
       owed?: {type: number, description: 'What the visitor still has to pay, if anything.'}
+      claimed?: {type: number, description: The part of `owed` whose UPI payment staff are checking.}
 
   CirclePlace:
     properties:

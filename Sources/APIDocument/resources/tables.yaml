@@ -168,6 +168,7 @@ schemas:
             paidBy?: {allOf: [ParticipantId], description: Who pays for them.}
             paid?: Amount
             owed?: Amount
+            claimed?: {allOf: [Amount], description: The part of `owed` whose UPI payment staff are checking.}
       splitType?:
         type: string
         enum: [equal, itemized, custom, percentage, shares]

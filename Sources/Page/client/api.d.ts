@@ -988,6 +988,8 @@ export type Visit = {
   "placed": PlacedSummary[];
   /** What the guest still has to pay, if anything. At a table it is for all rounds. */
   "owed"?: number;
+  /** The part of `owed` whose UPI payment staff are checking. */
+  "claimed"?: number;
   /** If its people were saved, and the browser has not left them. */
   "circle"?: {
     "name": Name;
@@ -1812,6 +1814,8 @@ export type CircleOrder = {
   "isWaiting"?: boolean;
   /** What the visitor still has to pay, if anything. */
   "owed"?: number;
+  /** The part of `owed` whose UPI payment staff are checking. */
+  "claimed"?: number;
 };
 
 export type CirclePlace = {
@@ -1999,6 +2003,8 @@ export type BillShare = {
   "refunded": Amount;
   /** What is missing. */
   "owed": Amount;
+  /** The part of `owed` whose UPI payment staff are checking. */
+  "claimed"?: Amount;
   /** The part of the share that they have given with the bill. */
   "tip"?: Amount;
   /** The part of `owed` that is dropped if the share is taken over or written off. */
@@ -2406,6 +2412,8 @@ export type Sitting = {
     "paidBy"?: ParticipantId;
     "paid"?: Amount;
     "owed"?: Amount;
+    /** The part of `owed` whose UPI payment staff are checking. */
+    "claimed"?: Amount;
   }[];
   /** Missing until one is chosen: everybody pays their shares of the rounds. */
   "splitType"?: "equal" | "itemized" | "custom" | "percentage" | "shares";
@@ -3506,6 +3514,8 @@ export type TenantRoutes = {
       "currency": Currency;
       /** Missing if the order has no bill. */
       "owed"?: Amount;
+      /** The part of `owed` whose UPI payment staff are checking. */
+      "claimed"?: Amount;
     };
   };
   /** Place an order for a caller or a walk-in */

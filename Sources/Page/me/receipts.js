@@ -4,6 +4,8 @@
  * @module
  */
 
+import { sum } from "../client/money.js";
+import { mustPay } from "../pay/standing.js";
 import { words } from "../shared/all-words.js";
 import { dishNames } from "../shared/dishes.js";
 import { make } from "../shared/dom.js";
@@ -74,13 +76,14 @@ export function currentTable({ sessionId, order }) {
  * @returns {HTMLElement | false} False if there is no such page for the reader.
  */
 export function linkTo({ path }, receipt) {
-  const { sessionId, circleId, order, owed, participantId } = receipt;
+  const { sessionId, circleId, order, owed = 0, claimed = 0, participantId } = receipt;
   if (!participantId || !hasPage(receipt)) return false;
   // Another device of a member asks the circle for its place.
   const href = circleId ? `${path}me?circle=${circleId}&order=${sessionId}` : `${path}order/${sessionId}`;
   const table = currentTable(receipt);
   if (table) return make("a.button.main", { href }, words.backToTable(table));
-  if (owed) return make("a.button.main", { href }, words.payOwed(money(owed, order.currency)));
+  const due = money(sum([owed, -claimed], order.currency), order.currency);
+  if (mustPay(receipt)) return make("a.button.main", { href }, words.payOwed(due));
   return make("a.button", { href }, isUnderWay(receipt) ? words.trackOrder : words.viewReceipt);
 }
 

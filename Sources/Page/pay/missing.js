@@ -5,7 +5,7 @@ import { words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
 import { consequence, missingFrom } from "./rules.js";
-import { debtors } from "./standing.js";
+import { debtors, mustPay } from "./standing.js";
 
 /**
  * @import { Session } from "../shared/session.js"
@@ -23,6 +23,7 @@ export class OrderMissing extends HTMLElement {
   #who = make("p");
   #heading = make("h3", null, words.stillToPay, this.#amount);
   #due = make("p.hint");
+  #remind;
   #cover;
   #vouch;
   #cancel;
@@ -39,17 +40,19 @@ export class OrderMissing extends HTMLElement {
     /** @param {string} kind @param {string} text @param {Deed} deed */
     const deedButton = (kind, text, deed) =>
       actButton(kind, text, watch, async (bill) => {
-        if (await isSure(deed, bill, this.#me)) watch.take(await decide(entry, deed));
+        if (!await isSure(deed, bill, this.#me)) return;
+        watch.take(await (deed === "cover" ? coverRest(entry, bill) : decide(entry, deed)));
       });
     this.#cover = deedButton("button", words.coverAll, "cover");
     this.#vouch = deedButton("button", words.vouch, "vouch");
     this.#cancel = deedButton("button.quiet.danger", words.cancelOrder, "cancel");
     // Without what a provider has added to the address.
     const remind = () => send(words.payReminder(restaurant.name), location.origin + location.pathname);
+    this.#remind = button(words.remind, remind);
     this.#ways = make(
       "div.ways",
       null,
-      button(words.remind, remind),
+      this.#remind,
       this.#cover,
       this.#vouch,
     );
@@ -68,14 +71,28 @@ export class OrderMissing extends HTMLElement {
     // Guests first see what they themselves have to do.
     const isNext = isHost || debtors(bill).every(({ participantId }) => participantId !== this.#me);
     this.#heading.hidden = this.#who.hidden = isNone || !isNext;
-    this.#ways.hidden = isNone || !isHost;
-    this.#vouch.hidden = kitchenBegins !== "vouched" || isPlaced;
+    this.#remind.hidden = this.#cover.hidden = isNone;
+    this.#vouch.hidden = kitchenBegins !== "vouched" || isPlaced || missingFrom(bill, this.#me, undefined, true).isNone;
+    this.#ways.hidden = isNone && this.#vouch.hidden || !isHost;
     this.#cancel.hidden = !isHost || isPlaced;
     write(this.#amount, amount);
     write(this.#who, who);
     write(this.#due, consequence(bill, this.#me));
     this.hidden ||= this.#heading.hidden && this.#cancel.hidden && !this.#due.textContent;
   }
+}
+
+/**
+ * Takes over what others have not paid. All at once would also take the shares whose payment is being checked.
+ *
+ * @param {Session["entry"]} entry
+ * @param {Bill} bill
+ */
+export async function coverRest(entry, bill) {
+  const others = debtors(bill).filter(({ participantId }) => participantId !== entry.participantId);
+  if (others.every(mustPay)) return decide(entry, "cover");
+  for (const { participantId } of others.filter(mustPay)) bill = await decide(entry, "cover", participantId);
+  return bill;
 }
 
 /**
@@ -87,7 +104,7 @@ export class OrderMissing extends HTMLElement {
  * @param {string} [only] The participant whose share they cover; everybody's if missing.
  */
 export function isSure(deed, bill, me, only) {
-  const { who, amount } = missingFrom(bill, me, only);
+  const { who, amount } = missingFrom(bill, me, only, deed === "vouch");
   if (deed === "cover") {
     return confirm(words.coverTitle(who), [words.coverMeans(amount)], words.cover, words.notNow);
   }

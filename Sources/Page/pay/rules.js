@@ -1,5 +1,5 @@
 import { clock, locale, money, names, words } from "../shared/text.js";
-import { debtors, owedWithoutTips } from "./standing.js";
+import { debtors, mustPay, owedWithoutTips } from "./standing.js";
 
 /**
  * @import { PaymentRules } from "../shared/restaurant.js"
@@ -83,9 +83,11 @@ export function consequence(bill, me) {
  * @param {Bill} bill
  * @param {string} me
  * @param {string} [only] One of them; everybody if missing.
+ * @param {boolean} [withClaimed] Whether those count whose payment is being checked.
  */
-export function missingFrom(bill, me, only) {
-  const others = debtors(bill).filter(({ participantId: id }) => id !== me && (!only || id === only));
+export function missingFrom(bill, me, only, withClaimed = false) {
+  const others = debtors(bill).filter(({ participantId: id }) => id !== me && (!only || id === only))
+    .filter((share) => withClaimed || mustPay(share));
   return {
     who: names(others.map(({ participantName }) => participantName)),
     amount: money(owedWithoutTips(others, bill.currency), bill.currency),

@@ -4,6 +4,7 @@ import { money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
 import { isSure } from "./missing.js";
+import { mustPay } from "./standing.js";
 
 /**
  * @import { Entry } from "../shared/entry.js"
@@ -32,13 +33,15 @@ const backTo = ({ share, paid, refunded }, currency) =>
  * @param {boolean} [isDue] Whether it is time to pay.
  */
 export function stateOf(own, shares, currency, isDue = true) {
-  const { participantId: id, share, paid, owed, coveredBy } = own;
+  const { participantId: id, share, paid, owed, claimed = 0, coveredBy } = own;
   const payer = shares.find(({ participantId }) => participantId === coveredBy);
   const others = shares.filter(({ coveredBy }) => coveredBy === id).map(({ participantName }) => participantName);
-  const state = owed === 0 ? words.hasPaid : paid > 0 ? words.due(money(owed, currency)) : isDue && words.hasNotPaid;
+  const due = words.due(money(sum([owed, -claimed], currency), currency));
+  const state = owed === 0 ? words.hasPaid : mustPay(own) && (paid + claimed > 0 ? due : isDue && words.hasNotPaid);
   return [
     payer && (share > 0 ? words.paidPartlyBy : words.paidBy)(payer.participantName),
     share > 0 && state,
+    claimed > 0 && words.beingChecked(money(claimed, currency)),
     others.length > 0 && words.paysFor(names(others)),
     backTo(own, currency),
   ].filter(Boolean).join(" · ");
@@ -67,7 +70,7 @@ export function shareLine(watch, entry, id, { face, how, amount }) {
     const { shares, currency, hostId, status } = bill;
     const isOpen = status === "open";
     cover.ariaLabel = words.treatOne(share.participantName);
-    cover.hidden = !isOpen || share.owed === 0 || hostId !== entry.participantId || hostId === id;
+    cover.hidden = !isOpen || !mustPay(share) || hostId !== entry.participantId || hostId === id;
     write(how, status === "cancelled" ? backTo(share, currency) : stateOf(share, shares, currency));
     write(amount, money(share.share, currency));
     if (share.paid > 0 && share.owed === 0 && status !== "cancelled") face.append(tick);

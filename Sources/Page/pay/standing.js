@@ -23,6 +23,9 @@ import { sum } from "../client/money.js";
 /** @param {Bill} bill @returns {Share[]} Those who have not paid everything. */
 export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
 
+/** Whether more is owed than the UPI payments that staff are checking. @param {{ owed?: number, claimed?: number }} share */
+export const mustPay = ({ owed = 0, claimed = 0 }) => owed > claimed;
+
 /**
  * What taking these shares over, or writing them off, comes to. Their unpaid tips are dropped then.
  *

@@ -1,6 +1,5 @@
 import { actButton } from "../pay/act.js";
-import { decide } from "../pay/bill.js";
-import { isSure } from "../pay/missing.js";
+import { coverRest, isSure } from "../pay/missing.js";
 import { missingFrom } from "../pay/rules.js";
 import { write } from "../shared/dom.js";
 import { words } from "../shared/text.js";
@@ -13,7 +12,7 @@ import { words } from "../shared/text.js";
 /** Takes over all that others at the table have not paid. @param {Entry} entry @param {BillWatch} watch */
 export function restButton(entry, watch) {
   const rest = actButton("button", "", watch, async (bill) => {
-    if (await isSure("cover", bill, entry.participantId)) watch.take(await decide(entry, "cover"));
+    if (await isSure("cover", bill, entry.participantId)) watch.take(await coverRest(entry, bill));
   });
   rest.hidden = true;
   watch.addEventListener("change", () => {

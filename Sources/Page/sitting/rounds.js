@@ -89,8 +89,17 @@ function peopleOf({ people, status, billId }, me, currency) {
   // While they eat, nobody is told that they have not paid.
   const isDue = billId !== undefined && status !== "open";
   const shares = people.filter(isListed).map((person) => {
-    const { participantId, share, paid = 0, owed = share, paidBy } = person;
-    return { participantId, participantName: nameOf(person), share, paid, owed, coveredBy: paidBy, refunded: 0 };
+    const { participantId, share, paid = 0, owed = share, claimed, paidBy } = person;
+    return {
+      participantId,
+      participantName: nameOf(person),
+      share,
+      paid,
+      owed,
+      claimed,
+      coveredBy: paidBy,
+      refunded: 0,
+    };
   });
   return make(
     "ul.owed",

@@ -12,10 +12,12 @@ import { currentTable, isUnderWay, linkTo, openReceipts, ownOrAllItems, ownRecei
 import { renewCircles } from "../notices/offer.js";
 import { begin } from "../order/begin.js";
 import { busyButton } from "../pay/act.js";
+import { mustPay } from "../pay/standing.js";
 import { addWords, words } from "../shared/all-words.js";
 import { dishNames } from "../shared/dishes.js";
 import { make } from "../shared/dom.js";
 import { runningOrders } from "../shared/remembered.js";
+import { money } from "../shared/text.js";
 import { ownVisits } from "../visits/browser.js";
 import english from "../words/en/circles.js";
 
@@ -153,7 +155,9 @@ export const cartOffers = ({ tenant, path }, except) =>
 /** @param {Restaurant} restaurant @param {Receipt} receipt @returns {Offer | false} */
 function receiptOffer(restaurant, receipt) {
   const action = linkTo(restaurant, receipt);
-  return action && { title: stateOf(receipt), detail: dishNames(ownOrAllItems(receipt)), action };
+  const { claimed, order } = receipt;
+  const detail = claimed ? words.beingChecked(money(claimed, order.currency)) : dishNames(ownOrAllItems(receipt));
+  return action && { title: stateOf(receipt), detail, action };
 }
 
 /** @param {Receipt} receipt */
@@ -161,7 +165,7 @@ function stateOf(receipt) {
   const table = currentTable(receipt);
   if (table) return words.atTable(table);
   const status = slowest(receipt.placed)?.status;
-  if (!status || !isUnderWay(receipt)) return receipt.owed ? words.shareUnpaid : words.awaitsPayments;
+  if (!status || !isUnderWay(receipt)) return mustPay(receipt) ? words.shareUnpaid : words.awaitsPayments;
   const type = receipt.order.fulfilment?.orderType;
   return status === "ready" && type === "delivery" ? words.onItsWay : words[`status_${status}`];
 }

@@ -101,7 +101,13 @@ def test_a_payment_that_is_being_checked_is_not_demanded_again(inn, person, staf
     press(ravi.page, "I have paid")
     expect(payment(ravi)).to_contain_text("The restaurant is checking your payment.")
 
-    staff.open(inn.ask("POST", "/staff", {"name": "Tara", "role": "till"})["url"])
+    expect(receipt(asha).locator(".owed")).to_contain_text("₹200 is being checked")
+    expect(receipt(asha).get_by_role("button", name=re.compile("reminder|Pay the rest|pay for"))).to_have_count(0)
+    ravi.open(inn.server.url)
+    expect(ravi.page.locator(".now")).to_contain_text("₹200 is being checked")
+    expect(ravi.page.locator(".now a")).to_have_text("Track order")
+
+    staff.open(inn.ask("POST", "/staff", {"name": "Kabir", "role": "kitchen"})["url"])
     staff.page.evaluate("window.print = () => {}")
     press(staff.page, "More: #1")
     press(staff.page, "Kitchen ticket")

@@ -76,6 +76,7 @@ operations:
           properties:
             currency: Currency
             owed?: {allOf: [Amount], description: Missing if the order has no bill.}
+            claimed?: {allOf: [Amount], description: The part of `owed` whose UPI payment staff are checking.}
     errors: [OrderNotFound]
 
   POST /v1/tenants/{tenant}/counter-orders:

@@ -98,6 +98,7 @@ schemas:
       paid: {allOf: [Amount], description: What the participant has paid and not got back.}
       refunded: {allOf: [Amount], description: What the participant has got back.}
       owed: {type: Amount, description: What is missing.}
+      claimed?: {allOf: [Amount], description: The part of `owed` whose UPI payment staff are checking.}
       tip?: {allOf: [Amount], description: The part of the share that they have given with the bill.}
       unpaidTip?: {allOf: [Amount], description: The part of `owed` that is dropped if the share is taken over or written off.}
       coveredBy?: {type: string, description: 'The participant who has taken the share over, or a part of it.'}

@@ -1,5 +1,3 @@
-import { sum } from "../../client/money.js";
-
 /**
  * @import { Bill } from "../../pay/bill.js"
  * @import { PlacedOrder } from "./orders.js"
@@ -16,22 +14,6 @@ const shareOf = ({ shares, total }, order) =>
  * @param {PlacedOrder} order
  */
 export const missingFor = (bill, order) => (shareOf(bill, order) ?? bill).owed;
-
-/**
- * How much of that guests say they have sent by UPI, and staff have yet to find.
- *
- * @param {Bill} bill
- * @param {PlacedOrder} order
- */
-export function claimedFor(bill, order) {
-  const { payments, shares, currency } = bill;
-  const own = shareOf(bill, order);
-  const amounts = (own ? [own] : shares).map(({ participantId, owed }) => {
-    const claims = payments.filter((one) => one.participantId === participantId && one.status === "claimed");
-    return Math.min(owed, sum(claims.map(({ amount }) => amount), currency));
-  });
-  return sum(amounts, currency);
-}
 
 /** Who has taken over an order, and has yet to pay. @param {Bill} bill @param {PlacedOrder} order */
 export const pendingPayer = (bill, order) =>

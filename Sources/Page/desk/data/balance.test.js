@@ -1,5 +1,5 @@
 import { same } from "../../shared/tests/testing.js";
-import { claimedFor, missingFor, pendingPayer } from "./balance.js";
+import { missingFor, pendingPayer } from "./balance.js";
 
 /** @import { Bill } from "../../pay/bill.js" */
 /** @import { PlacedOrder } from "./orders.js" */
@@ -19,13 +19,6 @@ const covered = (owed) => /** @type {Bill} */ ({
 
 Deno.test("a covered share is missing on its payer's order only", () => {
   same(orders.map((order) => missingFor(covered(546), order)), [546, 0]);
-});
-
-Deno.test("what is being checked counts on its payer's order, up to what they owe", () => {
-  const payments = ["claimed", "ended"].map((status) => ({ participantId: "a", status, amount: 105 }));
-  const bill = (/** @type {number} */ owed) => /** @type {Bill} */ ({ ...covered(owed), currency: "INR", payments });
-  same([...orders, { ...orders[0], total: 546 }].map((order) => claimedFor(bill(546), order)), [105, 0, 105]);
-  same(claimedFor(bill(100), orders[0]), 100);
 });
 
 Deno.test("a covered order names its payer until they have paid", () => {

@@ -13,7 +13,6 @@ import { attempt } from "../../shared/sheet.js";
 import { dayAndTime, locale, money, wishes } from "../../shared/text.js";
 import { otherAllergies } from "../data/allergies.js";
 import { ask } from "../data/api.js";
-import { claimedFor } from "../data/balance.js";
 import { overpaid, paid } from "../data/bill-facts.js";
 import { addressOf, pathOf } from "../data/customers.js";
 import { nameOf, phoneOf, placeOf } from "../data/orders.js";
@@ -109,16 +108,13 @@ const allergies = (items, rounds) =>
  * What the rider must collect. Without a bill that is the total.
  *
  * @param {PlacedOrder} order
- * @param {Bill} [bill] Cooks may not read it.
  * @returns {Promise<string[]>}
  */
-async function toCollect(order, bill) {
-  const { id, orderType, status, total, currency } = order;
+async function toCollect({ id, orderType, status, total, currency }) {
   if (orderType !== "delivery" || status === "cancelled") return [];
   try {
-    const { owed = total } = await ask(`/orders/${encodeURIComponent(id)}/balance`);
+    const { owed = total, claimed = 0 } = await ask(`/orders/${encodeURIComponent(id)}/balance`);
     if (owed <= 0) return [words.paper.prepaid];
-    const claimed = bill ? claimedFor(bill, order) : 0;
     const rest = sum([owed, -claimed], currency);
     return [
       ...rest > 0 ? [words.paper.collect(money(rest, currency))] : [],
@@ -236,7 +232,7 @@ export async function print(kind, order, bill, rounds = []) {
   const to = await recipient(order);
   const all = [order, ...rounds];
   return printPages(
-    kind === "ticket" ? [ticket(order, to, all, await toCollect(order, bill))] : labels(order, to, all),
+    kind === "ticket" ? [ticket(order, to, all, await toCollect(order))] : labels(order, to, all),
   );
 }
 

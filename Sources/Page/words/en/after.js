@@ -213,6 +213,8 @@ export default {
   nothingPaid: "No payments were made.",
   cancelledPart: "Cancelled",
   hasPaid: "paid",
+  /** @param {string} amount */
+  beingChecked: (amount) => `${amount} is being checked`,
   hasNotPaid: "not paid yet",
   stillToPay: "Amount due",
   /** @param {string} restaurant */

@@ -172,6 +172,7 @@ export default {
   nothingPaid: "किसी ने कुछ नहीं दिया था।",
   cancelledPart: "रद्द",
   hasPaid: "दे दिया",
+  beingChecked: (amount) => `${amount} की जाँच हो रही है`,
   hasNotPaid: "अभी नहीं दिया",
   stillToPay: "अभी देना बाक़ी",
   payReminder: (restaurant) => `${restaurant} का हमारा ऑर्डर आपके हिस्से का इंतज़ार कर रहा है। यहाँ दें:`,

@@ -101,6 +101,9 @@ extension OrderBill {
     payments.reduce(.zero) { $1.participant == person && $1.status == .claimed ? $0 + $1.amount : $0 }
   }
 
+  /// The part of what somebody owes that they need not be asked for, because staff are checking their payment.
+  package func claimedDebt(of person: ParticipantID) -> Money { max(.zero, min(owed(by: person), claimed(by: person))) }
+
   private func requireDebt(paidBy taken: TillPayment) throws(RecordRejection) -> Money {
     if let person = taken.participant {
       let own = owed(by: person)

@@ -58,7 +58,7 @@ extension JSONWriter {
       writer.money("share", bill.share(of: person), currency)
       writer.money("paid", bill.paid(by: person), currency)
       writer.money("refunded", bill.refunded(to: person), currency)
-      writer.money("owed", bill.owed(by: person), currency)
+      writer.debt(of: person, in: bill)
       writer.field("coveredBy", coverers[person])
       if hasTips { writer.money("tip", bill.tip(of: person), currency) }
       let unpaidTip = hasTips ? bill.unpaidTip(of: person) : .zero
@@ -95,6 +95,12 @@ extension JSONWriter {
   }
 
   /// The fields about what needs staff, or has.
+  mutating func debt(of person: ParticipantID, in bill: OrderBill) {
+    money("owed", bill.owed(by: person), bill.currency)
+    let claimed = bill.claimedDebt(of: person)
+    if claimed > .zero { money("claimed", claimed, bill.currency) }
+  }
+
   private mutating func incidents(of bill: OrderBill) {
     objects("tasks", bill.tasks) { writer, task in
       let currency = task.currency ?? bill.currency

@@ -77,16 +77,21 @@ extension BillService {
     }
   }
 
-  /// What is left to collect on an order's bill; nil if it has none.
+  /// What is left to collect on an order's bill, and how much of that staff are checking. `owed` is nil without a bill.
   ///
   /// - Throws: `order_not_found`.
-  package func balance(_ tenant: TenantID, ofOrder id: String) async throws -> (owed: Money?, currency: Currency) {
+  package func balance(_ tenant: TenantID, ofOrder id: String) async throws -> (
+    owed: Money?, claimed: Money, currency: Currency
+  ) {
     try await directory.store.readRecords { records in
       let order = try records.requireOrder(tenant, id)
-      guard let bill = try order.billID.flatMap({ try records.bill(tenant, $0) }) else { return (nil, order.currency) }
+      guard let bill = try order.billID.flatMap({ try records.bill(tenant, $0) }) else {
+        return (nil, .zero, order.currency)
+      }
       // With a ticket for each person, the tickets add up to the bill.
       let share = order.sitting == nil ? try records.collaborativeOrder(tenant, bill.id)?.state?.share(of: order) : nil
-      return (share.map { bill.owed(by: $0.participant) } ?? bill.owed, order.currency)
+      let claimed = (share.map { [$0.participant] } ?? bill.people).reduce(Money.zero) { $0 + bill.claimedDebt(of: $1) }
+      return (share.map { bill.owed(by: $0.participant) } ?? bill.owed, claimed, order.currency)
     }
   }
 

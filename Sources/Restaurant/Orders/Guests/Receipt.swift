@@ -15,6 +15,8 @@ package struct Receipt: Sendable {
   let isWaiting: Bool
   /// What the reader still has to pay. At a table it is for all rounds.
   let owed: Money
+  /// How much of that staff are checking.
+  let claimed: Money
 
   /// - Returns: nil if the order has not ended.
   init?(_ record: CollaborativeOrderRecord, for reader: ParticipantID?, in records: any RecordTransaction) throws {
@@ -26,6 +28,10 @@ package struct Receipt: Sendable {
     let bill = try records.select(OrderBill.self, "WHERE tenant = $1 AND id = $2", record.tenant, billID).first
       .flatMap { $0.status == .open && record.status == .finalized ? $0 : nil }
     isWaiting = placed.isEmpty && bill?.id == record.id
-    owed = try guest.flatMap { guest in try bill.map { try records.withParts($0).owed(by: guest.id) } } ?? .zero
+    if let guest, let bill = try bill.map(records.withParts) {
+      (owed, claimed) = (bill.owed(by: guest.id), bill.claimedDebt(of: guest.id))
+    } else {
+      (owed, claimed) = (.zero, .zero)
+    }
   }
 }

@@ -61,5 +61,6 @@ extension JSONWriter {
     }
     if receipt.isWaiting { field("isWaiting", true) }
     if receipt.owed > .zero { money("owed", receipt.owed, receipt.state.currency) }
+    if receipt.claimed > .zero { money("claimed", receipt.claimed, receipt.state.currency) }
   }
 }

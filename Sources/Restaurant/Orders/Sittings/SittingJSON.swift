@@ -120,7 +120,7 @@ extension JSONWriter {
       writer.field("paidBy", division.payers[person] ?? coverers?[person])
       guard let bill else { return }
       writer.money("paid", bill.paid(by: person), currency)
-      writer.money("owed", bill.owed(by: person), currency)
+      writer.debt(of: person, in: bill)
     }
   }
 }

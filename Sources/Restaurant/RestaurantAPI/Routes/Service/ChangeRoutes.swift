@@ -69,10 +69,11 @@ struct ChangeRoutes: Sendable {
       return call.answer(try await directory.orders.setDiscount(call.tenant, call.order, request, by: call.member))
     }
     router.answer(.get, "balance", staff: .kitchen) { call in
-      let (owed, currency) = try await directory.bills.balance(call.tenant, ofOrder: call.order)
+      let (owed, claimed, currency) = try await directory.bills.balance(call.tenant, ofOrder: call.order)
       return .object { writer in
         writer.field("currency", currency.code)
         if let owed { writer.money("owed", owed, currency) }
+        if claimed > .zero { writer.money("claimed", claimed, currency) }
       }
     }
     router.answer(.get, "cancellation", staff: .kitchen) { call in
