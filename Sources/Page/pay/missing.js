@@ -5,7 +5,7 @@ import { words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
 import { consequence, missingFrom } from "./rules.js";
-import { debtors, mustPay } from "./standing.js";
+import { debtors, mayBeCovered } from "./standing.js";
 
 /**
  * @import { Session } from "../shared/session.js"
@@ -90,8 +90,8 @@ export class OrderMissing extends HTMLElement {
  */
 export async function coverRest(entry, bill) {
   const others = debtors(bill).filter(({ participantId }) => participantId !== entry.participantId);
-  if (others.every(mustPay)) return decide(entry, "cover");
-  for (const { participantId } of others.filter(mustPay)) bill = await decide(entry, "cover", participantId);
+  if (others.every(mayBeCovered)) return decide(entry, "cover");
+  for (const { participantId } of others.filter(mayBeCovered)) bill = await decide(entry, "cover", participantId);
   return bill;
 }
 

@@ -1,5 +1,5 @@
 import { clock, locale, money, names, words } from "../shared/text.js";
-import { debtors, mustPay, owedWithoutTips } from "./standing.js";
+import { debtors, mayBeCovered, owedWithoutTips } from "./standing.js";
 
 /**
  * @import { PaymentRules } from "../shared/restaurant.js"
@@ -87,7 +87,7 @@ export function consequence(bill, me) {
  */
 export function missingFrom(bill, me, only, withClaimed = false) {
   const others = debtors(bill).filter(({ participantId: id }) => id !== me && (!only || id === only))
-    .filter((share) => withClaimed || mustPay(share));
+    .filter((share) => withClaimed || mayBeCovered(share));
   return {
     who: names(others.map(({ participantName }) => participantName)),
     amount: money(owedWithoutTips(others, bill.currency), bill.currency),

@@ -4,7 +4,7 @@ import { money, names, words } from "../shared/text.js";
 import { actButton } from "./act.js";
 import { decide } from "./bill.js";
 import { isSure } from "./missing.js";
-import { mustPay } from "./standing.js";
+import { mayBeCovered, mustPay } from "./standing.js";
 
 /**
  * @import { Entry } from "../shared/entry.js"
@@ -70,7 +70,7 @@ export function shareLine(watch, entry, id, { face, how, amount }) {
     const { shares, currency, hostId, status } = bill;
     const isOpen = status === "open";
     cover.ariaLabel = words.treatOne(share.participantName);
-    cover.hidden = !isOpen || !mustPay(share) || hostId !== entry.participantId || hostId === id;
+    cover.hidden = !isOpen || !mayBeCovered(share) || hostId !== entry.participantId || hostId === id;
     write(how, status === "cancelled" ? backTo(share, currency) : stateOf(share, shares, currency));
     write(amount, money(share.share, currency));
     if (share.paid > 0 && share.owed === 0 && status !== "cancelled") face.append(tick);

@@ -26,6 +26,9 @@ export const debtors = ({ shares }) => shares.filter(({ owed }) => owed > 0);
 /** Whether more is owed than the UPI payments that staff are checking. @param {{ owed?: number, claimed?: number }} share */
 export const mustPay = ({ owed = 0, claimed = 0 }) => owed > claimed;
 
+/** A share is taken over whole, so not while a part of it may be paid already. @param {Share} share */
+export const mayBeCovered = ({ owed, claimed }) => owed > 0 && !claimed;
+
 /**
  * What taking these shares over, or writing them off, comes to. Their unpaid tips are dropped then.
  *

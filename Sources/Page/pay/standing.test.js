@@ -1,4 +1,5 @@
-import { latePayment, standing } from "./standing.js";
+import { same } from "../shared/tests/testing.js";
+import { latePayment, mayBeCovered, mustPay, standing } from "./standing.js";
 
 /** @import { Bill, Payment, Share } from "./bill.js" */
 
@@ -72,4 +73,10 @@ Deno.test("a UPI payment can get its reference after the share has changed, unle
   for (const [one, id] of cases) {
     if (latePayment(one, "asha")?.id !== id) throw new Error(`it is not ${id} in ${JSON.stringify(one)}`);
   }
+});
+
+Deno.test("a debt of which a part is being checked is still due, but nobody else is offered it", () => {
+  const shares = [{}, { claimed: 5 }, { claimed: 10.2 }, { owed: 0 }].map((share) => bill(share).shares[0]);
+  same(shares.map(mustPay), [true, true, false, false]);
+  same(shares.map(mayBeCovered), [true, false, false, false]);
 });

@@ -85,10 +85,12 @@ export function changeLine(order, index, mayComp = false) {
         (preview) => [...preview.isCancelled ? [words.lastLine] : [], ...effects(preview)],
         (error) => [whyNot(error)],
       ),
-      charged ? charged.then(({ difference }) => difference, () => 0) : 0,
+      charged ? charged.then(({ difference }) => difference, () => undefined) : 0,
     ]);
     if (number !== previews) return;
     outcome.replaceChildren(...lines.map((text) => make("li", null, text)));
+    // A failed preview must not take back what the guest has agreed to.
+    if (more === undefined) return;
     write(extra.children[0], words.chargeExtra(money(more, order.currency)));
     extra.hidden = more <= 0;
     /** @type {HTMLInputElement} */ (extra.control).checked = chargesExtra &&= more > 0;
