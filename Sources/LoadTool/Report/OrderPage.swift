@@ -92,7 +92,7 @@ extension RateSearch {
     if step.isKept { return "kept" }
     if step.hasErrors { return "not kept: errors" }
     return max(step.p99Millis, step.waitP99Millis ?? 0) > p99Millis
-      ? "not kept" : "not kept: too few orders reached the desks"
+      ? "not kept" : "not kept: orders were refused, or too few reached the desks"
   }
 
   package var conclusion: String {

@@ -66,6 +66,8 @@ struct WholeOrderPartTests {
       next = search.next
     }
     #expect(search.highestRate.map { (ceiling / 1.1...ceiling).contains($0) } ?? (ceiling < 1))
-    #expect(search.rows[0].last == (showsInLatency ? "not kept" : "not kept: too few orders reached the desks"))
+    #expect(
+      search.rows[0].last
+        == (showsInLatency ? "not kept" : "not kept: orders were refused, or too few reached the desks"))
   }
 }
