@@ -140,6 +140,16 @@ def test_wrong_taps_at_the_till_are_ignored_or_taken_back_later(inn, four, till)
     assert [(one["way"], one["status"]) for one in bill["payments"]] == [("cash", "ended"), ("card", "paid")]
 
 
+def test_a_replacement_shows_an_allergy_from_a_later_round(four, till):
+    four.order({"Asha": "Samosa", "Bela": "Dal"})
+    four.order({"Asha": "Lassi", "Bela": "Lassi"}, notes={"Asha": "allergic to peanuts", "Bela": "allergic to milk"})
+    look_at(till.page, "4")
+    expect(till.page.get_by_role("button", name="Change Lassi")).to_have_count(2)
+    press(till.page, "Change Samosa")
+    press(till.page, "Replace")
+    expect(till.page.locator("dialog[open]").last.locator(".warning")).to_have_text("⚠ allergic to peanuts")
+
+
 def test_a_served_line_is_changed_after_a_payment(inn, four, till):
     four.order({"Asha": "Samosa", "Bela": "Dal"}, notes={"Asha": "allergic to peanuts"})
     four.order({"Bela": "Lassi"})

@@ -168,6 +168,7 @@ async function changeLine(order, index, board) {
   const changed = await (await loaded(import("../parts/change-line.js")))?.changeLine(
     order,
     index,
+    board.orders,
     may(board.member, "manager"),
   );
   if (!changed) return;

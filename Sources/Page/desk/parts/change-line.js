@@ -4,7 +4,7 @@ import { button, make, stepper, toggle, write } from "../../shared/dom.js";
 import { Refused } from "../../shared/http.js";
 import { say, sheet } from "../../shared/sheet.js";
 import { money, wishes } from "../../shared/text.js";
-import { isAllergy } from "../data/allergies.js";
+import { isAllergy, otherAllergies } from "../data/allergies.js";
 import { ask } from "../data/api.js";
 import { nameOf } from "../data/orders.js";
 import { words } from "../data/words.js";
@@ -15,6 +15,7 @@ import { effects, reasonField, storedReason, whyNot } from "./reason.js";
 /**
  * @import { Line, Placed, WantedChange } from "../../client/placed.js"
  * @import { Dish } from "../../shared/dishes.js"
+ * @import { Orders } from "../data/orders.js"
  */
 
 /** @typedef {ReturnType<typeof itemOf> & { dish: Dish }} Replacement */
@@ -24,11 +25,13 @@ import { effects, reasonField, storedReason, whyNot } from "./reason.js";
  *
  * @param {Placed} order
  * @param {number} index
+ * @param {Orders} orders Another round at the table may have the guest's allergy.
  * @param {boolean} [mayComp] Whether the line can be given for free.
  * @returns {Promise<Placed | undefined>} The changed order.
  */
-export function changeLine(order, index, mayComp = false) {
+export function changeLine(order, index, orders, mayComp = false) {
   const line = order.items[index];
+  const rounds = [...orders.all.values()].filter(({ sittingId }) => sittingId && sittingId === order.sittingId);
   let quantity = line.quantity - 1;
   /** @type {Replacement | undefined} */
   let replacement;
@@ -45,7 +48,7 @@ export function changeLine(order, index, mayComp = false) {
   const remove = button(words.removeLine, () => take(undefined, 0));
   const reduce = button(words.reduceLine, () => take(undefined, line.quantity - 1));
   const replace = button(words.replaceLine, async () => {
-    const picked = await pickReplacement(line);
+    const picked = await pickReplacement(line, [order, ...rounds]);
     if (picked) take(picked, picked.quantity);
   });
   const comp = button(words.till.free, () => take(undefined, line.quantity, true));
@@ -153,11 +156,20 @@ function described(line) {
   return [`${line.quantity} × ${line.dishName}`, wishes({ ...line, options })].filter(Boolean).join(" · ");
 }
 
-/** The note stays, because it may be about an allergy. @param {Line} line @returns {Promise<Replacement | undefined>} */
-async function pickReplacement({ dishName, quantity, customization }) {
+/**
+ * The note stays, because it may be about an allergy.
+ *
+ * @param {Line} line
+ * @param {Placed[]} rounds
+ * @returns {Promise<Replacement | undefined>}
+ */
+async function pickReplacement(line, rounds) {
+  const { dishName, quantity, customization, addedBy } = line;
+  const allergies = otherAllergies({ items: [line] }, rounds).filter(({ name }) => name === addedBy);
   const menu = await readMenu();
   return menu && sheet(words.insteadOf(dishName), (/** @type {(picked?: Replacement) => void} */ close) => [
     customization && make(isAllergy(customization) ? "p.warning" : "p.hint", null, customization),
+    ...allergies.map(({ note }) => make("p.warning", null, note)),
     dishList(menu, async (dish) => {
       const choice = await quickChoice(menu, dish, { quantity, options: [], note: customization });
       if (choice) close({ ...itemOf(dish, choice), dish });

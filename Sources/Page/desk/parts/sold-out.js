@@ -99,7 +99,7 @@ export class SoldOut {
   async #change(key) {
     const file = await loaded(import("./change-line.js"));
     const found = this.#lines().find((one) => one.key === key);
-    if (found) file?.changeLine(found.order, found.index);
+    if (found) file?.changeLine(found.order, found.index, this.orders);
   }
 
   #show() {

@@ -44,9 +44,10 @@ const choices = (item) => wishes({ ...item, customization: dishNote(item.customi
  *
  * @param {Round["orders"]} placed
  * @param {Round["items"][number]} item
+ * @param {Orders} orders
  * @param {Member} member
  */
-async function change(placed, { dishName, addedByName, ...item }, member) {
+async function change(placed, { dishName, addedByName, ...item }, orders, member) {
   const file = await loaded(import("../parts/change-line.js"));
   for (const { id } of placed) {
     /** @type {PlacedOrder} */
@@ -55,7 +56,7 @@ async function change(placed, { dishName, addedByName, ...item }, member) {
       line.dishName === dishName && line.quantity === item.quantity && (line.addedBy ?? addedByName) === addedByName &&
       choices(line) === choices(item)
     );
-    if (index >= 0) return file?.changeLine(order, index, may(member, "manager"));
+    if (index >= 0) return file?.changeLine(order, index, orders, may(member, "manager"));
   }
   say(words.changedElsewhere(dishName));
 }
@@ -74,7 +75,7 @@ function roundOf({ round, placedAt, orders: placed, items }, currency, orders, m
       [item.addedByName, wishes(item)].filter(Boolean).join(" · "),
     );
     const label = [words.changeIt, make("span.unseen", null, item.dishName)];
-    if (!isCancelled) row.append(button(label, () => attempt(() => change(placed, item, member)), "quiet"));
+    if (!isCancelled) row.append(button(label, () => attempt(() => change(placed, item, orders, member)), "quiet"));
     return row;
   });
   return [
