@@ -159,7 +159,7 @@ operations:
         schema: {type: boolean, default: false}
     retry: safe
     responses: {200: CirclePlace}
-    errors: [NoGuests, CircleNotFound, CircleOrderRefused, RoomUnavailable]
+    errors: [NoGuests, CircleNotFound, CircleOrderRefused, Invalid, RoomUnavailable]
 
   GET /v1/restaurants/{tenant}/circles/{circle}/orders:
     id: listCircleOrders
