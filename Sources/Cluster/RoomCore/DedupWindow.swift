@@ -89,10 +89,16 @@ public struct DedupWindow: Sendable, Equatable {
 
   private func index(of operation: OperationID) -> Int? {
     let tag = Self.tag(of: operation)
-    // Mostly no tag matches. A loop without an early exit finds that out with vector instructions.
-    let matches = tags.withUnsafeBufferPointer { $0[firstLive...].reduce(0 as UInt16) { $0 | ($1 == tag ? 1 : 0) } }
-    guard matches != 0 else { return nil }
+    guard hasTag(tag) else { return nil }
     return (firstLive..<entries.count).last { tags[$0] == tag && entries[$0].cause.operation == operation }
+  }
+
+  /// The loop compiles to vector instructions. With `==` it would not: the profile says that tags rarely match, so the
+  /// compiler would branch for each one.
+  private func hasTag(_ tag: UInt16) -> Bool {
+    // The highest bit of the result is set only for 0.
+    func zeroMask(_ bits: UInt16) -> UInt16 { (bits &- 1) & ~bits }
+    return tags.withUnsafeBufferPointer { $0[firstLive...].reduce(0) { $0 | zeroMask($1 ^ tag) } } & 0x8000 != 0
   }
 
   /// Removes the oldest operations beyond the capacity. Call it only after the last events were committed, because it

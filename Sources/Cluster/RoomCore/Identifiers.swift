@@ -30,8 +30,13 @@ public struct RoomID: Hashable, Sendable, Comparable, CustomStringConvertible {
 /// tokens' subjects are (RFC 7519, 2): Swift's strings take the Kelvin sign for a `K`.
 public struct ParticipantID: Hashable, Sendable, Comparable, CustomStringConvertible {
   public let value: String
+  /// Nearly all ids are ASCII, which can be written in only one way. Rules compare ids for every command, so this is stored.
+  @usableFromInline let isKnownASCII: Bool
 
-  public init(_ value: String) { self.value = value }
+  public init(_ value: String) {
+    self.value = value
+    self.isKnownASCII = value.utf8Span.isKnownASCII
+  }
 
   /// The rule of `isWellFormed`, for error messages.
   public static let form = "1 to \(maxBytes) bytes without control characters"
@@ -41,13 +46,15 @@ public struct ParticipantID: Hashable, Sendable, Comparable, CustomStringConvert
   /// Stands for a client without a name. It is not well-formed.
   public static let anonymous = ParticipantID("")
 
-  public static func == (left: ParticipantID, right: ParticipantID) -> Bool {
-    guard left.value == right.value else { return false }
-    // Nearly always both are ASCII, and there is only one way to write that.
-    let count = left.value.utf8.count
-    return count == right.value.utf8.count
-      && (count == left.value.utf16.count || left.value.utf8.elementsEqual(right.value.utf8))
+  @inlinable public static func == (left: ParticipantID, right: ParticipantID) -> Bool {
+    left.value == right.value && (left.isKnownASCII && right.isKnownASCII || haveSameBytes(left.value, right.value))
   }
+
+  @usableFromInline @inline(never) static func haveSameBytes(_ left: String, _ right: String) -> Bool {
+    left.utf8.elementsEqual(right.utf8)
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(value) }
 
   public static func < (left: ParticipantID, right: ParticipantID) -> Bool {
     left.value == right.value ? left.value.utf8.lexicographicallyPrecedes(right.value.utf8) : left.value < right.value

@@ -23,7 +23,7 @@ extension CollaborativeOrder {
     guard let frozen = shares, !frozen.isEmpty else { preconditionFailure("an order that is \(status) has no shares") }
     let (before, eater) = (self, eater(of: items[index]))
     // Losing their last item must not make an onlooker of somebody who has a share.
-    if excludesOnlookers, let place = participants.firstIndex(where: { $0.id == eater }) {
+    if excludesOnlookers, let place = participantIndex(of: eater) {
       participants[place].isReady = true
     }
     items.replaceSubrange(index...index, with: new.map { [$0] } ?? [])

@@ -51,7 +51,7 @@ extension CollaborativeOrder {
       self.payers = payers
       self.excludesOnlookers = excludesOnlookers
     case .readyChanged(let id, let isReady):
-      guard let index = participants.firstIndex(where: { $0.id == id }) else { return }
+      guard let index = participantIndex(of: id) else { return }
       participants[index].isReady = isReady
     case .dietaryNoteSet(let id, let note): dietaryNotes[id] = note
     case .deadlineSet(let deadline): self.deadline = deadline
@@ -125,8 +125,9 @@ extension CollaborativeOrder {
   /// Remembers a participant's last change and forgets another participant's change of the same item, which cannot be
   /// undone any more.
   private mutating func remember(_ change: ReversibleChange, by actor: ParticipantID?) {
-    if let other = undoable.first(where: { $0.value.itemID == change.itemID })?.key, other != actor {
-      undoable[other] = nil
+    let itemID = change.itemID
+    if let index = undoable.values.firstIndex(where: { $0.itemID == itemID }), undoable.keys[index] != actor {
+      undoable.remove(at: index)
     }
     if let actor { undoable[actor] = change }
   }

@@ -128,7 +128,7 @@ extension CollaborativeOrder {
   fileprivate func paid(_ amounts: [Money]) -> [Money] {
     var paid = amounts
     for (index, participant) in participants.enumerated() {
-      guard let payer = payers[participant.id], let place = participants.firstIndex(where: { $0.id == payer }) else {
+      guard let payer = payers[participant.id], let place = participantIndex(of: payer) else {
         continue
       }
       paid[place] += amounts[index]

@@ -76,7 +76,7 @@ public enum OrderLogic: RoomLogic {
   public static func changesNothing(_ event: OrderEvent) -> Bool { if case .unchanged = event { true } else { false } }
 
   public static func includes(_ participant: ParticipantID, in state: OrderRoom) -> Bool {
-    state.order?.participants.contains { $0.id == participant } ?? false
+    state.order?.participantIndex(of: participant) != nil
   }
 
   public static func refuses(_ participant: ParticipantID, admittedAt: Timestamp, in state: OrderRoom) -> Bool {
@@ -184,10 +184,10 @@ struct Decision {
 }
 
 extension CollaborativeOrder {
-  /// Not `first(where:)`, which copies each element that it passes.
-  package func participant(_ id: ParticipantID) -> Participant? {
-    participants.firstIndex { $0.id == id }.map { participants[$0] }
-  }
+  package func participant(_ id: ParticipantID) -> Participant? { participantIndex(of: id).map { participants[$0] } }
+
+  /// By index, because a search by element copies each one that it passes.
+  func participantIndex(of id: ParticipantID) -> Int? { participants.indices.first { participants[$0].id == id } }
 
   func requireRunning(at now: Timestamp) throws(OrderRejection) {
     switch status {
