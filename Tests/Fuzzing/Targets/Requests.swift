@@ -98,7 +98,9 @@ private func checkClaims(_ claims: [UInt8]) {
   promise(read["sub"] as? String == identity.participant.value, "a token opens for \(identity.participant)")
   promise(
     read["tenant"] as? String == identity.tenant?.value, "a token is for the tenant \(identity.tenant ?? "nobody")")
-  promise((read["exp"] as? Double ?? 0) > 1_700_000_000, "a token without an end opens \(room)")
+  // `as? Double` would fail for an integer that a `Double` cannot hold exactly.
+  let expiry = (read["exp"] as? NSNumber)?.doubleValue ?? 0
+  promise(expiry > 1_700_000_000, "a token without an end opens \(room)")
 }
 
 private func base64URL(_ bytes: [UInt8]) -> String {
