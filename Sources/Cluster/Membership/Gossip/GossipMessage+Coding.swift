@@ -100,14 +100,16 @@ extension GossipMessage {
 }
 
 extension BinaryReader {
-  /// Records of slots, in order.
+  /// Records of slots, in order. If a slot is listed twice, the result does not depend on the order of its owners.
   public mutating func ownership() throws(BinaryError) -> [SlotRecord] {
     var records: [SlotRecord] = []
     for _ in 0..<(try count(atMost: Slot.count)) {
       records += try OwnerGroup(encoded: content()).records
       guard records.count <= Slot.count else { throw BinaryError("more slots than there are") }
     }
-    return records.sorted { $0.slot < $1.slot }
+    return records.sorted {
+      $0.slot != $1.slot ? $0.slot < $1.slot : ($0.epoch, $0.owner?.name ?? "") < ($1.epoch, $1.owner?.name ?? "")
+    }
   }
 }
 

@@ -37,6 +37,16 @@ struct GossipCodingTests {
     #expect(try GossipMessage.decode(message.encode()[...]) == message)
   }
 
+  @Test("a slot that is listed under two owners is decoded in the order of its epochs")
+  func slotListedTwice() throws {
+    var generator = SplitMix64(seed: 1)
+    let ownership = [(1, 1, "a/1"), (5, 1, "b/1"), (5, 2, "a/1")].map { slot, epoch, owner in
+      SlotRecord(slot: Slot(slot), epoch: Epoch(Int64(epoch)), owner: NodeID(owner))
+    }
+    let message = GossipMessage(sender: Scene.randomRecord(&generator), body: .gossip, ownership: ownership)
+    #expect(try GossipMessage.decode(message.encode()[...])?.ownership == ownership)
+  }
+
   @Test(
     "a truncated message is an error; a damaged one is an error or another valid message",
     arguments: [1, 2] as [UInt64])
