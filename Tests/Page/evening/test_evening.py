@@ -262,6 +262,10 @@ class Evening:
         expect(sam.cart).to_contain_text("Dal")
         self.stage.leave(host)
         press(sam.page, "Take over as host")
+        outcome = sam.page.locator(".toast", has_text=re.compile("You are the host now|here a moment ago"))
+        # If the order's node was killed meanwhile, the wait for the host has begun again.
+        if self.stage.nodes and "a moment ago" in outcome.inner_text():
+            press(sam.page, "Take over as host")
         expect(tara.page.locator("order-people li", has_text="Sam")).to_contain_text("Host")
         press(sam.page, "Checkout")
         sam.page.locator("dialog .main", has_text="Add name and phone").click()
