@@ -42,6 +42,9 @@ package struct Assistant: Sendable {
     guard secret.utf8.count >= 32 else { throw WeakSecret() }
     self.registry = registry ?? .standard(context.phoneRule)
     namingRegistry = self.registry.namingConversations
+    var orders = orders
+    // The results of tool calls are stored.
+    orders.redactsErasedNames = true
     services = ToolServices(
       orders: orders, menuSearch: menuSearch, context: context, confirmations: ConfirmationTokens(secret: secret),
       links: CustomerLinks(secret: secret), guests: GuestAccess(orders, rule: .invited),

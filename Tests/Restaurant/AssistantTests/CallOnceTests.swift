@@ -237,6 +237,28 @@ struct CallOnceTests {
     await harness.close()
   }
 
+  @Test("results that are stored after an erasure lack the name that the running order has", arguments: Engine.allCases)
+  func erasedMeanwhile(engine: Engine) async throws {
+    let harness = try await AssistantHarness(engine)
+    let asha = try await harness.scene()
+    try await harness.call("invite_to_circle", #"{"phone":"9876543211","name":"Zebulon"}"#, in: asha)
+    let zebulon = try await harness.assistant.begin(AssistantHarness.tenant, phone: "9876543211").record.id
+    try await harness.call("join_collaborative_order", in: zebulon)
+    try await harness.call("add_item", #"{"dishName":"Chicken Biryani"}"#, in: zebulon)
+    #expect(try await "\(harness.call("get_order", in: asha))".contains("Zebulon"))
+
+    try await harness.orders.eraseCustomer(AssistantHarness.tenant, PhoneNumber("9876543211"))
+    try await harness.call("add_item", #"{"dishName":"Dal"}"#, id: "add", in: asha)
+    let asked = try await harness.call("finalize_collaborative_order", id: "ask", in: asha)
+    #expect(try await harness.call("finalize_collaborative_order", asked.confirmation, id: "yes", in: asha).isDone)
+    let results = try await harness.store.readRecords {
+      try $0.values(String.self, "SELECT result FROM assistant_calls")
+    }
+    #expect(results.contains { $0.contains("Chicken Biryani") })
+    #expect(results.filter { $0.contains("Zebulon") } == [])
+    await harness.close()
+  }
+
   @Test(
     "conversations that were not used for long are deleted, with their answers",
     arguments: Engine.allCases)

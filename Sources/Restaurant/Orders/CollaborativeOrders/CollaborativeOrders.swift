@@ -21,6 +21,9 @@ package struct CollaborativeOrders: Sendable {
   let projector: Projector
   /// Returns a new operation id.
   private let makeName: @Sendable () -> String
+  /// Whether running orders leave out the names of erased customers, which their rooms still have. This costs a read of
+  /// the records, and is for callers who store what they see.
+  package var redactsErasedNames = false
 
   package init(
     directory: Directory, link: any RoomLink, projector: Projector,
@@ -173,7 +176,7 @@ package struct CollaborativeOrders: Sendable {
 
   /// Tells a room that a participant without a connection is still there.
   package func notePresence(of participant: ParticipantID, in room: RoomID) async throws {
-    _ = try await ask(nil, room, reader: participant)
+    _ = try await askUnredacted(nil, room, reader: participant)
   }
 
   /// Makes the records know what a room has reported.
@@ -234,6 +237,16 @@ package struct CollaborativeOrders: Sendable {
   /// - Returns: a state of nil if nobody has joined yet.
   func ask(
     _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID? = nil
+  ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
+    // Read first, because the records forget who was erased when the operation ends the order.
+    let isErased = redactsErasedNames ? try await directory.store.readRecords { try $0.isErased(in: room) } : nil
+    var result = try await askUnredacted(operation, room, reader: reader)
+    if let isErased { result.state?.redact(isErased) }
+    return result
+  }
+
+  private func askUnredacted(
+    _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID?
   ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
     let span = TraceParent.current.map { TraceSpan("ask room", parent: $0) }
     defer { span?.end() }

@@ -146,6 +146,13 @@ extension RecordTransaction {
       """, room, id.digest(in: room), pseudonym.text, now)
   }
 
+  /// Whether a participant was erased while the room's order was running. Nil if nobody was.
+  func isErased(in room: RoomID) throws -> (@Sendable (ParticipantID) -> Bool)? {
+    let digests = Set(try values(String.self, "SELECT digest FROM erased_participants WHERE room = $1", room))
+    if digests.isEmpty { return nil }
+    return { digests.contains($0.digest(in: room.name)) }
+  }
+
   /// A reported state without those who were erased while the order was running.
   ///
   /// - Parameter isLast: whether the room will report nothing more.
