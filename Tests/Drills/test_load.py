@@ -3,7 +3,9 @@
 import json
 import signal
 import subprocess
+import threading
 import time
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
@@ -78,6 +80,28 @@ def test_a_step_whose_connection_is_refused_waits_until_the_end(server, kind):
     with start(server, "load", kind, "--set=measuredSeconds=3", f"--set={rate}=2") as tool:
         assert tool.wait(300) == 1
     assert json.loads(Path("report.json").read_text())["waits"]["worstMillis"]["max"] > 2000
+
+
+def test_whole_orders_send_no_new_requests_to_a_gateway_that_is_not_ready(server):
+    requests = []
+
+    class Unready(BaseHTTPRequestHandler):
+        def do_GET(self) -> None:
+            requests.append(f"{self.command} {self.path}")
+            self.send_error(503)
+
+        do_POST = do_PUT = do_GET
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Unready) as gateway:
+        threading.Thread(target=gateway.serve_forever, daemon=True).start()
+        urls = [f"--url={server.url}", f"--url=http://127.0.0.1:{gateway.server_port}"]
+        settings = ["--set=tableShare=0", "--set=ordersPerSecond=1", "--set=measuredSeconds=8", "--set=pauseSeconds=0"]
+        done = subprocess.run([BUILT, "load", "orders", *urls, *settings], capture_output=True, text=True, check=False)
+        gateway.shutdown()
+    assert done.returncode == 0, done.stdout + done.stderr
+    checks = [index for index, request in enumerate(requests) if request == "GET /readyz"]
+    # A check begins when the one before it has its response.
+    assert [request for request in requests[checks[2] :] if not request.startswith("GET")] == []
 
 
 def test_a_load_that_is_interrupted_in_its_setup_deletes_its_webhooks(server):

@@ -11,6 +11,8 @@ final class OrderGateways {
   let key: String?
   private let clients: [HTTP1Client]
   private let board: OrderBoard
+  /// Those whose last response to `/readyz` was 503.
+  private var unready: Set<Int> = []
   private(set) var isClosed = false
   private(set) var responses = 0
 
@@ -23,6 +25,24 @@ final class OrderGateways {
 
   func client(_ number: Int) -> HTTP1Client { clients[number % clients.count] }
 
+  /// Checks `/readyz` of each gateway once a second, as a load balancer does, until they are closed.
+  func startHealthChecks() {
+    if clients.count > 1 { clients.indices.forEach(checkHealth) }
+  }
+
+  private func checkHealth(of number: Int) {
+    guard !isClosed else { return }
+    clients[number].send(WebRequest("GET", "/readyz")).assumeIsolated().whenComplete { [self] result in
+      // A gateway that does not respond still gets requests, so that the report shows their waits.
+      if case .success(let response) = result, response.status == 503 {
+        unready.insert(number)
+      } else {
+        unready.remove(number)
+      }
+      board.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { self.checkHealth(of: number) }
+    }
+  }
+
   /// Calls `body` after a pause that grows with the attempts, from 50 ms to a second.
   func again(after attempts: Int, _ body: @escaping () -> Void) {
     board.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(min(1000, 50 << min(attempts, 5))), body)
@@ -31,7 +51,7 @@ final class OrderGateways {
   /// Sends a request until it gets an answer that a retry would not change. It must be safe to repeat.
   ///
   /// - Parameters:
-  ///   - gateway: the first to try, modulo their number.
+  ///   - gateway: the first to try, modulo their number. If it is not ready, the next one that is takes its place.
   ///   - affinity: the tenant, for a load balancer. Retries leave it out, to reach another gateway.
   ///   - failsIfShed: whether a refusal by load shedding is final.
   /// - Returns: a response with a status below 300, or an `OrderFailure`.
@@ -43,11 +63,12 @@ final class OrderGateways {
   {
     let answer = board.eventLoop.makePromise(of: WebResponse.self)
     let name = "\(request.method) \(request.path)"
+    let first = (gateway..<gateway + clients.count).first { !unready.contains($0 % clients.count) } ?? gateway
     func attempt(_ attempts: Int) {
       let began = DrillRunner.now
       var request = request
       if let affinity, attempts == 0 { request.path += "?affinity=\(affinity)" }
-      client(gateway + attempts).send(request).assumeIsolated().whenComplete { [self] result in
+      client(first + attempts).send(request).assumeIsolated().whenComplete { [self] result in
         if case .success(let response) = result, !response.isWorthRetrying {
           responses += 1
           if board.window.contains(began) {

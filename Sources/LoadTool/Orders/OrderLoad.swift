@@ -91,6 +91,7 @@ actor OrderLoad {
   // MARK: The beginning
 
   func setUp() async throws {
+    ofParties.startHealthChecks()
     do {
       if let (host, port) = scenario.receiverAddress {
         try await receiver.listen(host: host, port: port, url: scenario.receiverURL).get()
