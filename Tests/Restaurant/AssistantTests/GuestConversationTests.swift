@@ -8,6 +8,7 @@ import Synchronization
 import Testing
 
 @testable import Assistant
+@testable import BackOffice
 @testable import Billing
 @testable import Customers
 @testable import Orders
@@ -232,6 +233,32 @@ struct GuestConversationTests {
     await #expect(throws: RefusalNotice.removed) { _ = try await Talk(harness, "g") }
     let stranger = GuestSeat(tenant: "other", room: host.seat.room, participant: host.seat.participant)
     await #expect(throws: OrderRejection.self) { _ = try await harness.orders.view(from: stranger) }
+    await harness.close()
+  }
+
+  @Test("the agent is told neither name nor number of an erased customer", arguments: [false, true])
+  func erased(isAfterEnd: Bool) async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    _ = try await harness.scene()
+    let phone = try PhoneNumber("9876543210")
+    let host = try await Talk(harness, "h")
+    try await host.call("add_item", #"{"dishName":"Dal","customization":"ask Asha, 9876543210"}"#)
+    let seat = GuestSeat(tenant: tenant, room: host.seat.room, participant: ParticipantID("\(tenant)_\(phone.text)"))
+    _ = try await harness.orders.join(try await harness.orders.view(from: seat), from: seat, called: "Asha")
+    func mentions() async throws -> [String] {
+      let result = try await "\(host.call("get_order"))"
+      return ["Dal", "Asha", phone.text].filter(result.contains)
+    }
+    #expect(try await mentions() == ["Dal", "Asha", phone.text])
+
+    if !isAfterEnd {
+      try await harness.orders.eraseCustomer(tenant, phone)
+      #expect(try await mentions() == ["Dal"])
+    }
+    try await host.call("capture_customer_info", #"{"name":"Ravi","phone":"9123456780"}"#)
+    #expect(try await host.place().status == "finalized")
+    if isAfterEnd { try await harness.orders.eraseCustomer(tenant, phone) }
+    #expect(try await mentions() == ["Dal"])
     await harness.close()
   }
 

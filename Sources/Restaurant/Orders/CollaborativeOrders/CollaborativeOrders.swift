@@ -21,8 +21,8 @@ package struct CollaborativeOrders: Sendable {
   let projector: Projector
   /// Returns a new operation id.
   private let makeName: @Sendable () -> String
-  /// Whether running orders leave out the names of erased customers, which their rooms still have. This costs a read of
-  /// the records, and is for callers who store what they see.
+  /// Whether orders leave out the names and numbers of erased customers, which their rooms still have. This costs a read
+  /// of the records, and is for callers who store what they see.
   package var redactsErasedNames = false
 
   package init(
@@ -238,11 +238,23 @@ package struct CollaborativeOrders: Sendable {
   func ask(
     _ operation: Operation<OrderCommand>?, _ room: RoomID, reader: ParticipantID? = nil
   ) async throws -> (sequence: SequenceNumber, state: CollaborativeOrder?) {
-    // Read first, because the records forget who was erased when the operation ends the order.
-    let isErased = redactsErasedNames ? try await directory.store.readRecords { try $0.isErased(in: room) } : nil
-    var result = try await askUnredacted(operation, room, reader: reader)
-    if let isErased { result.state?.redact(isErased) }
-    return result
+    guard redactsErasedNames else { return try await askUnredacted(operation, room, reader: reader) }
+    // Read first, because the records forget who was erased when the order ends.
+    let erased = try await directory.store.readWithOneStatement { try $0.erasedParticipants(in: room) }
+    let (sequence, state) = try await askUnredacted(operation, room, reader: reader)
+    guard let state else { return (sequence, nil) }
+    if state.status.isTerminal, let stored = try await storedState(of: state, in: room) { return (sequence, stored) }
+    return (sequence, try erased.redacting(state))
+  }
+
+  /// An order that has ended as the records have it, without anybody who was erased before or after its end.
+  ///
+  /// - Returns: nil if the room does not report to the records.
+  private func storedState(of ended: CollaborativeOrder, in room: RoomID) async throws -> CollaborativeOrder? {
+    try await projector.project(room)
+    let id = CollaborativeOrderRecord(room: room, ended).id
+    let order = try await directory.store.readWithOneStatement { try $0.collaborativeOrder(ended.tenant, id) }
+    return order?.status.isTerminal == true ? order?.state : nil
   }
 
   private func askUnredacted(

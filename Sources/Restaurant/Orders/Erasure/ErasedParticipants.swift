@@ -146,44 +146,57 @@ extension RecordTransaction {
       """, room, id.digest(in: room), pseudonym.text, now)
   }
 
-  /// Whether a participant was erased while the room's order was running. Nil if nobody was.
-  func isErased(in room: RoomID) throws -> (@Sendable (ParticipantID) -> Bool)? {
-    let digests = Set(try values(String.self, "SELECT digest FROM erased_participants WHERE room = $1", room))
-    if digests.isEmpty { return nil }
-    return { digests.contains($0.digest(in: room.name)) }
+  func erasedParticipants(in room: RoomID) throws -> ErasedParticipants {
+    let rows = try run("SELECT digest, pseudonym FROM erased_participants WHERE room = $1", room)
+    return ErasedParticipants(
+      room: room, pseudonyms: Dictionary(uniqueKeysWithValues: try rows.map { try ($0["digest"], $0["pseudonym"]) }))
   }
 
   /// A reported state without those who were erased while the order was running.
   ///
   /// - Parameter isLast: whether the room will report nothing more.
   func withoutErased(_ reported: CollaborativeOrder, in room: RoomID, isLast: Bool) throws -> CollaborativeOrder {
-    let rows = try run("SELECT digest, pseudonym FROM erased_participants WHERE room = $1", room)
-    guard !rows.isEmpty else { return reported }
+    let erased = try erasedParticipants(in: room)
+    guard !erased.pseudonyms.isEmpty else { return reported }
     if isLast { try run("DELETE FROM erased_participants WHERE room = $1", room) }
-    let noted = [String: String](uniqueKeysWithValues: try rows.map { try ($0["digest"], $0["pseudonym"]) })
-    var state = reported
-    let items = reported.items + reported.leftOut
-    let ids = reported.participants.map(\.id) + items.map(\.addedBy) + [reported.initiatedBy] + reported.removals.keys
-    for id in Set(ids) {
-      guard let pseudonym = noted[id.digest(in: room.name)].flatMap({ Pseudonym(stored: $0) }) else { continue }
-      // The records no longer know the number. Any in their notes may be theirs.
-      let numbers = items.filter { $0.addedBy == id }.flatMap { $0.customization?.longNumbers ?? [] }
-      let inID = PhoneNumber(customer: id.value, of: reported.tenant).map { [$0.text] } ?? []
-      let redaction = Redaction(
-        tenant: reported.tenant, numbers: inID + numbers, pseudonym: pseudonym, names: reported.names(of: [id]),
-        participants: [id])
-      state = try state.erasing(redaction, keepsNotes: !state.status.isTerminal || state.status == .finalized)
-      if state.status == .finalized {
-        try deferErasure(in: CollaborativeOrderRecord(room: room, state).id, redaction)
-      }
+    if reported.status == .finalized {
+      let id = CollaborativeOrderRecord(room: room, reported).id
+      for redaction in erased.redactions(for: reported) { try deferErasure(in: id, redaction) }
     }
-    return state
+    return try erased.redacting(reported)
   }
 
   /// Deletes what was noted for rooms that never reported their end, because their order never began.
   package func deleteErasedParticipants(at now: Timestamp) throws {
     let limit = now.advanced(by: .seconds(-60 * 24 * 3600))
     try run("DELETE FROM erased_participants WHERE erased_at < $1", limit)
+  }
+}
+
+/// Those who were erased while a room's order was running.
+struct ErasedParticipants: Sendable {
+  fileprivate let room: RoomID
+  /// By the digest of the participant's id.
+  fileprivate let pseudonyms: [String: String]
+
+  func redacting(_ state: CollaborativeOrder) throws -> CollaborativeOrder {
+    guard !pseudonyms.isEmpty else { return state }
+    let keepsNotes = !state.status.isTerminal || state.status == .finalized
+    return try redactions(for: state).reduce(state) { try $0.erasing($1, keepsNotes: keepsNotes) }
+  }
+
+  fileprivate func redactions(for state: CollaborativeOrder) -> [Redaction] {
+    let items = state.items + state.leftOut
+    let ids = state.participants.map(\.id) + items.map(\.addedBy) + [state.initiatedBy] + state.removals.keys
+    return Set(ids).sorted().compactMap { id in
+      guard let pseudonym = pseudonyms[id.digest(in: room.name)].flatMap({ Pseudonym(stored: $0) }) else { return nil }
+      // The records no longer know the number. Any in their notes may be theirs.
+      let numbers = items.filter { $0.addedBy == id }.flatMap { $0.customization?.longNumbers ?? [] }
+      let inID = PhoneNumber(customer: id.value, of: state.tenant).map { [$0.text] } ?? []
+      return Redaction(
+        tenant: state.tenant, numbers: inID + numbers, pseudonym: pseudonym, names: state.names(of: [id]),
+        participants: [id])
+    }
   }
 }
 
