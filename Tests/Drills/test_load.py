@@ -96,12 +96,14 @@ def test_whole_orders_send_no_new_requests_to_a_gateway_that_is_not_ready(server
         threading.Thread(target=gateway.serve_forever, daemon=True).start()
         urls = [f"--url={server.url}", f"--url=http://127.0.0.1:{gateway.server_port}"]
         settings = ["--set=tableShare=0", "--set=ordersPerSecond=1", "--set=measuredSeconds=8", "--set=pauseSeconds=0"]
-        done = subprocess.run([BUILT, "load", "orders", *urls, *settings], capture_output=True, text=True, check=False)
+        command = [BUILT, "load", "orders", *urls, *settings, "--json=report.json"]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
         gateway.shutdown()
     assert done.returncode == 0, done.stdout + done.stderr
     checks = [index for index, request in enumerate(requests) if request == "GET /readyz"]
     # A check begins when the one before it has its response.
     assert [request for request in requests[checks[2] :] if not request.startswith("GET")] == []
+    assert json.loads(Path("report.json").read_text())["orders"]["retries"]["gateway not ready"] > 0
 
 
 def test_a_load_that_is_interrupted_in_its_setup_deletes_its_webhooks(server):

@@ -43,6 +43,13 @@ final class OrderGateways {
     }
   }
 
+  /// - Returns: `number` if none is ready.
+  private func firstReady(from number: Int) -> Int {
+    let ready = (number..<number + clients.count).first { !unready.contains($0 % clients.count) } ?? number
+    if ready != number { board.retried("gateway not ready") }
+    return ready
+  }
+
   /// Calls `body` after a pause that grows with the attempts, from 50 ms to a second.
   func again(after attempts: Int, _ body: @escaping () -> Void) {
     board.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(min(1000, 50 << min(attempts, 5))), body)
@@ -63,12 +70,11 @@ final class OrderGateways {
   {
     let answer = board.eventLoop.makePromise(of: WebResponse.self)
     let name = "\(request.method) \(request.path)"
-    let first = (gateway..<gateway + clients.count).first { !unready.contains($0 % clients.count) } ?? gateway
     func attempt(_ attempts: Int) {
       let began = DrillRunner.now
       var request = request
       if let affinity, attempts == 0 { request.path += "?affinity=\(affinity)" }
-      client(first + attempts).send(request).assumeIsolated().whenComplete { [self] result in
+      client(firstReady(from: gateway + attempts)).send(request).assumeIsolated().whenComplete { [self] result in
         if case .success(let response) = result, !response.isWorthRetrying {
           responses += 1
           if board.window.contains(began) {
