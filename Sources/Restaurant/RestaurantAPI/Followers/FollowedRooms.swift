@@ -36,6 +36,8 @@ struct FollowedRooms<Follower> {
 
   private struct Tenant {
     var isOpen = false
+    /// From an error of its stream until the stream opens again.
+    var hasFailed = false
     var rooms: [Audience: Set<RoomID>] = [:]
 
     var all: [RoomID] { Array(Set(rooms.values.joined())) }
@@ -96,6 +98,7 @@ struct FollowedRooms<Follower> {
 
   mutating func streamOpened(_ tenant: TenantID) {
     tenants[tenant]?.isOpen = true
+    tenants[tenant]?.hasFailed = false
     changed(.wholeTenant, of: tenant)
   }
 
@@ -104,6 +107,14 @@ struct FollowedRooms<Follower> {
     // The store may have lost the end of an order.
     for room in rooms(of: tenant) { rooms[room]?.fixed = nil }
   }
+
+  mutating func streamFailed(_ tenant: TenantID) {
+    streamEnded(tenant)
+    tenants[tenant]?.hasFailed = true
+  }
+
+  /// Whether the room cannot be read because its tenant's stream has failed.
+  func isUnavailable(_ room: RoomID) -> Bool { rooms[room]?.tenant.flatMap { tenants[$0] }?.hasFailed == true }
 
   mutating func changed(_ audience: Audience, of tenant: TenantID, by event: RecordEvent? = nil) {
     let changed = audience == .wholeTenant ? rooms(of: tenant) : Array(tenants[tenant]?.rooms[audience] ?? [])

@@ -55,7 +55,10 @@ final class Followers: Sendable {
 
   func add(_ follower: Follower, to room: RoomID) {
     count.increment()
-    change { $0.add(follower, follower.session, to: room) }
+    change { state in
+      state.add(follower, follower.session, to: room)
+      if state.isUnavailable(room) { Self.giveUp(room, in: state) }
+    }
   }
 
   func remove(_ session: SessionNumber, from room: RoomID) {
@@ -108,7 +111,7 @@ final class Followers: Sendable {
         guard !Task.isCancelled else { return }
         note(error)
         state.withLock { state in
-          state.streamEnded(tenant)
+          state.streamFailed(tenant)
           for room in state.rooms(of: tenant) { Self.giveUp(room, in: state) }
         }
       }
@@ -181,8 +184,12 @@ final class Followers: Sendable {
     let room = reading.room
     let found = if let known = reading.records { known } else { try await orders.records(of: room) }
     guard let records = found else { return state.withLock { Self.giveUp(room, in: $0) } }
-    // Who comes later gets a reading that begins later.
-    let followers = state.withLock { $0.found(records, in: room) ? $0.followers(in: room) : [] }
+    let followers: [Follower] = state.withLock { state in
+      // Who comes later gets a reading that begins later.
+      if state.found(records, in: room) { return state.followers(in: room) }
+      if state.isUnavailable(room) { Self.giveUp(room, in: state) }
+      return []
+    }
     guard !followers.isEmpty else { return }
     let progress = try await orders.progress(in: room, records)
     reads.increment()

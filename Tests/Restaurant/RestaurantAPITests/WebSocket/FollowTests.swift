@@ -162,6 +162,24 @@ struct FollowTests {
     #expect(isReleased)
   }
 
+  @Test("from a stream's error until it opens again, its tenant's rooms are unavailable, also those that come later")
+  func failedStream() throws {
+    var rooms = FollowedRooms<String>(mostAtOnce: 1)
+    let (early, late, tenant) = (try #require(RoomID("a")), try #require(RoomID("b")), TenantID("inn"))
+    func follow(_ room: RoomID) {
+      rooms.add("asha", SessionNumber(1), to: room)
+      _ = rooms.found(RoomRecords(tenant: tenant, isFixed: true), in: room)
+    }
+    follow(early)
+    rooms.streamEnded(tenant)
+    #expect(!rooms.isUnavailable(early))
+    rooms.streamFailed(tenant)
+    follow(late)
+    #expect([early, late].map(rooms.isUnavailable) == [true, true])
+    rooms.streamOpened(tenant)
+    #expect([early, late].map(rooms.isUnavailable) == [false, false])
+  }
+
   @Test("a room that waits for its owner lets others be read")
   func slowRoom() throws {
     var rooms = FollowedRooms<String>(mostAtOnce: 1)
