@@ -44,7 +44,7 @@ final class OrderGateways {
   }
 
   /// - Returns: `number` if none is ready.
-  private func firstReady(from number: Int) -> Int {
+  func firstReady(from number: Int) -> Int {
     let ready = (number..<number + clients.count).first { !unready.contains($0 % clients.count) } ?? number
     if ready != number { board.retried("gateway not ready") }
     return ready

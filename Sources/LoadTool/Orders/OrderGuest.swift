@@ -49,6 +49,9 @@ final class OrderGuest: DialedClient {
   private var ending: OrderFailure?
   /// Not nil while the guest waits for its food.
   private var waiting: EventLoopPromise<Void>?
+  /// Whether the last `progress` had no data, so that the guest must poll.
+  private var isProgressUnavailable = false
+  private var isPolling = false
 
   init(_ seat: GuestSeat, tenant: String, gateway: Int, gateways: OrderGateways, board: OrderBoard) {
     self.seat = seat
@@ -94,6 +97,7 @@ final class OrderGuest: DialedClient {
 
   private func connect() {
     guard ending == nil else { return }
+    gateway = gateways.firstReady(from: gateway)
     let dialer = gateways.dialers[gateway % gateways.dialers.count]
     dialer.connect(self, to: seat.sessionId, query: attempts == 0 ? "&affinity=\(tenant)" : "", token: token) {
       channel in
@@ -175,8 +179,32 @@ final class OrderGuest: DialedClient {
   private func readProgress(_ message: UnsafeRawBufferPointer) {
     guard JSONMembers.value(at: "type", in: message)?.equals("progress") == true else { return }
     board.history.progressMessages += 1
-    guard let list = JSONMembers.value(at: "data", "outcome", "orders", in: message),
-      let order = JSONMembers.elements(of: list)?.first, let status = JSONMembers.value(at: "status", in: order)?.text
+    isProgressUnavailable = JSONMembers.value(at: "data", in: message)?.equals("null") == true
+    readOrders(JSONMembers.value(at: "data", "outcome", "orders", in: message))
+    poll()
+  }
+
+  /// Requests the order's status over HTTP while the WebSocket has none, as the protocol asks of clients.
+  private func poll() {
+    guard isProgressUnavailable, waiting != nil, !isPolling else { return }
+    isPolling = true
+    let headers = token.map { [("authorization", "Bearer \($0)")] } ?? []
+    let request = WebRequest("GET", "/v1/rooms/\(seat.sessionId)/orders", headers: headers)
+    gateways.send(request, via: gateway, until: .distantFuture).assumeIsolated().whenComplete { [self] result in
+      switch result {
+      case .success(let response): response.body.withUnsafeBytes { readOrders(JSONMembers.value(at: "orders", in: $0)) }
+      case .failure(let error): lastTrouble = "\(error)"
+      }
+      gateways.again(after: 2) {
+        self.isPolling = false
+        self.poll()
+      }
+    }
+  }
+
+  private func readOrders(_ list: UnsafeRawBufferPointer?) {
+    guard let list, let order = JSONMembers.elements(of: list)?.first,
+      let status = JSONMembers.value(at: "status", in: order)?.text
     else { return }
     lastTrouble = "the last said \(status)"
     if status == "delivered" { waiting.take()?.succeed() }
