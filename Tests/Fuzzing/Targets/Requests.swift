@@ -68,7 +68,20 @@ private func decoded(_ text: ArraySlice<UInt8>) -> String? {
     guard rest.count >= 2, let high = digit(rest.removeFirst()), let low = digit(rest.removeFirst()) else { return nil }
     result.append(high << 4 | low)
   }
-  return String(validating: result, as: UTF8.self)
+  return String(validating: text.contains(UInt8(ascii: "%")) ? asReleased(result) : result, as: UTF8.self)
+}
+
+/// The two liberties of Foundation's decoder, which every release has accepted: a leading byte order mark is dropped, and
+/// a Latin-1 `©` where a character should begin becomes U+FFFD.
+private func asReleased(_ bytes: [UInt8]) -> [UInt8] {
+  var rest = bytes.dropFirst(bytes.starts(with: "\u{FEFF}".utf8) ? 3 : 0)
+  var result: [UInt8] = []
+  while let first = rest.first {
+    let length = max(1, (~first).leadingZeroBitCount)
+    result += first == 0xA9 ? Array("\u{FFFD}".utf8) : Array(rest.prefix(length))
+    rest = rest.dropFirst(length)
+  }
+  return result
 }
 
 private func digit(_ byte: UInt8) -> UInt8? {
