@@ -25,10 +25,11 @@ PATHS = (
 
 def check(name: str, folder: Path) -> None:
     """a restaurant stays at one gateway, unless it is busy or that gateway fails"""
-    ended = threading.Event()
+    held, ended = threading.Event(), threading.Event()
 
     def respond(number: int, request: Request) -> Response:
         if "hold" in request.query:
+            held.set()
             ended.wait()
         return Response(int(request.query.get("status", 200)), str(number))
 
@@ -67,6 +68,8 @@ def check(name: str, folder: Path) -> None:
 
         # HAProxy goes by open requests, and nginx by their rate.
         connect().request("GET", "/at/inn-1?hold")
+        # Beside another open request, this one would spill over itself, and leave the restaurant's gateway idle.
+        expect(held.wait(60), "a request does not reach a gateway")
         expect(any(gateway("/at/inn-1") not in homes[1] for _ in range(2000)), "a busy restaurant does not spill over")
         ended.set()
 
