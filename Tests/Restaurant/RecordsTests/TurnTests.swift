@@ -72,6 +72,73 @@ struct TurnTests {
     withExtendedLifetime(place) {}
   }
 
+  @Test(
+    "background work that has begun gives up the tenant's lock when the node yields, and waiting requests still run")
+  func yieldingMidway() async throws {
+    let place = try await RecordPlace(.postgres, records: DirectorySchema.migrations)
+    let store = try await place.open()
+    let (roundTrips, hasBegun) = (Tally(), Latch<Void>())
+    let turns = TenantTurns(
+      store: store, news: NewsExchange(), isYielding: { roundTrips.count.withLock { $0 > 0 } }, executor: nil,
+      now: { Timestamp(millis: 0) })
+    async let background: Void = TenantWork.$isRunning.withValue(true) {
+      try await turns.write("t", needsFreshSnapshot: false) { records in
+        hasBegun.open()
+        try records.run(Self.add, "background", "")
+        for step in 0..<4 {
+          try records.run("SELECT \(step) FROM pg_sleep(0.2)")
+          roundTrips.count.withLock { $0 += 1 }
+        }
+      }
+    }
+    _ = await hasBegun.wait()
+    try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "request", "") }
+    do {
+      try await background
+      Issue.record("the background work was committed")
+    } catch StoreError.unavailable {
+      #expect(roundTrips.count.withLock { $0 } == 1)
+    }
+    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets") }
+    let locks = try await store.readRecords {
+      try $0.first(
+        Int.self,
+        """
+        SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
+        WHERE locktype = 'advisory' AND datname = current_database()
+        """)
+    }
+    #expect(names == ["request"] && locks == 0)
+    await store.close()
+    withExtendedLifetime(place) {}
+  }
+
+  @Test("a request is committed although background work in its transaction is refused")
+  func yieldingInGroup() async throws {
+    let place = try await RecordPlace(.postgres, records: DirectorySchema.migrations)
+    let store = try await place.open()
+    let hasBegun = Latch<Void>()
+    let turns = TenantTurns(
+      store: store, news: NewsExchange(), isYielding: { true }, executor: nil, now: { Timestamp(millis: 0) })
+    async let request: Void = turns.write("t", needsFreshSnapshot: false) { records in
+      hasBegun.open()
+      try records.run("SELECT 1 FROM pg_sleep(0.5)")
+      // To send two writes together, a new connection reads the catalog before the commit.
+      for name in ["first", "second"] { try records.run(Self.add, name, "") }
+    }
+    _ = await hasBegun.wait()
+    await #expect(throws: StoreError.self) {
+      try await TenantWork.$isRunning.withValue(true) {
+        try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "background", "") }
+      }
+    }
+    try await request
+    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets ORDER BY name") }
+    #expect(names == ["first", "second"])
+    await store.close()
+    withExtendedLifetime(place) {}
+  }
+
   @Test("a change that needs a fresh snapshot sees what was committed after the running turn began")
   func freshSnapshot() async throws {
     let harness = try await DirectoryHarness(.postgres)

@@ -27,6 +27,7 @@ final class PostgresTransaction: RecordTransaction {
   private var held = HeldWrites()
   private var expected: [Read] = []
   private var known: [Read: [RecordRow]] = [:]
+  private var roundTripCheck: (() throws -> Void)?
 
   /// So many changes that one timeout is enough for all, and that the server's answers to them fit its buffer.
   private static let mostUnanswered = 200
@@ -54,6 +55,8 @@ final class PostgresTransaction: RecordTransaction {
 
   /// `IN` is a join. If its plan was made while the table was small, it scans the whole table later, too.
   func indexedIn(_ subquery: String) -> String { "= ANY(ARRAY(\(subquery)))" }
+
+  func beforeEachRoundTrip(_ check: @escaping () throws -> Void) { roundTripCheck = check }
 
   private var statements: RecordStatements { connection.recordStatements }
 
@@ -87,6 +90,7 @@ final class PostgresTransaction: RecordTransaction {
   }
 
   private func answer(to statement: PostgresStatement, _ parameters: [RecordValue]) throws -> PostgresResult {
+    try roundTripCheck?()
     guard isPipelined else { return try connection.run(statement, PostgresParameters(parameters)) }
     try connection.post(statement, PostgresParameters(parameters))
     return try connection.answer()
@@ -149,7 +153,9 @@ final class PostgresTransaction: RecordTransaction {
   }
 
   private func columnNames(of statement: RecordStatements.Statement) throws -> [String] {
-    let names = try statement.columnNames ?? connection.columnNames(of: statement.sql)
+    if let names = statement.columnNames { return names }
+    try roundTripCheck?()
+    let names = try connection.columnNames(of: statement.sql)
     statement.columnNames = names
     return names
   }

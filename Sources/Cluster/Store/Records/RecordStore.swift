@@ -86,6 +86,10 @@ public protocol RecordTransaction {
 
   /// `IN (subquery)`, in a form for which the engine looks up each value in an index, whatever its statistics say.
   func indexedIn(_ subquery: String) -> String
+
+  /// Sets the `check` that runs before each read across a network. The statement that needs the read throws its error,
+  /// and the body must pass that on.
+  func beforeEachRoundTrip(_ check: @escaping () throws -> Void)
 }
 
 /// A write that only takes place if the one before it has changed a row.
@@ -110,6 +114,8 @@ extension RecordTransaction {
   public func expect(_ reads: (any RecordTransaction) throws -> Void) throws {}
 
   public func indexedIn(_ subquery: String) -> String { "IN (\(subquery))" }
+
+  public func beforeEachRoundTrip(_ check: @escaping () throws -> Void) {}
 
   @discardableResult
   package func run(_ sql: String, _ parameters: any ColumnValue...) throws -> [RecordRow] {

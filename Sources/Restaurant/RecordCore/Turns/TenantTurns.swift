@@ -12,6 +12,7 @@ import Traces
 final class TenantTurns: Sendable {
   private struct Change: Sendable {
     let needsFreshSnapshot: Bool
+    let isBackground: Bool
     /// Returns what gives the result to the caller.
     let run: @Sendable (TenantTurn) throws -> @Sendable () -> Void
     let fail: @Sendable (any Error) -> Void
@@ -28,6 +29,9 @@ final class TenantTurns: Sendable {
 
     init(initialCount: Int) { self.initialCount = initialCount }
   }
+
+  /// Ends background work on a node that is slow to reach the store. Unlike a `StoreError` it fails no other change.
+  private struct NodeIsSlow: Error {}
 
   /// Others wait for the tenant's lock, and in SQLite rooms wait for the file.
   private static let mostAtOnce = 64
@@ -77,13 +81,12 @@ final class TenantTurns: Sendable {
   ) async throws -> Value {
     let isBackground = TenantWork.isRunning
     return try await withCheckedThrowingContinuation { continuation in
-      let change = Change(needsFreshSnapshot: needsFreshSnapshot) { [isYielding] records in
-        // Its first read would keep the tenant's lock for a slow round trip, and the tenant's new owner does the same work.
-        if isBackground, isYielding() { throw StoreError.unavailable("this node is slow to reach the store") }
+      let change = Change(needsFreshSnapshot: needsFreshSnapshot, isBackground: isBackground) { records in
         let value = try body(records)
         return { continuation.resume(returning: value) }
       } fail: {
-        continuation.resume(throwing: $0)
+        continuation.resume(
+          throwing: $0 is NodeIsSlow ? StoreError.unavailable("this node is slow to reach the store") : $0)
       }
       let (isFirst, isFull) = waiting.withLock { waiting in
         let count = waiting[tenant]?.count
@@ -118,8 +121,11 @@ final class TenantTurns: Sendable {
         var results: [@Sendable () -> Void] = []
         while let change = self.change(at: results.count, in: group, of: tenant) {
           group.last.store(results.count, ordering: .relaxed)
-          results.append(try Self.run(change, in: turn))
+          records.beforeEachRoundTrip { try self.checkMayContinue(change) }
+          results.append(try self.run(change, in: turn))
         }
+        // What remains is for the whole group.
+        records.beforeEachRoundTrip {}
         try turn.finish(now: self.now)
         return (results, turn.news)
       }
@@ -154,9 +160,15 @@ final class TenantTurns: Sendable {
     }
   }
 
-  private static func run(_ change: Change, in turn: TenantTurn) throws -> @Sendable () -> Void {
+  /// Each read would keep the tenant's lock for a slow round trip, and the tenant's new owner does the same work.
+  private func checkMayContinue(_ change: Change) throws {
+    if change.isBackground, isYielding() { throw NodeIsSlow() }
+  }
+
+  private func run(_ change: Change, in turn: TenantTurn) throws -> @Sendable () -> Void {
     turn.isSpoiled = false
     do {
+      try checkMayContinue(change)
       return try change.run(turn)
     } catch {
       if turn.isSpoiled { throw error }
