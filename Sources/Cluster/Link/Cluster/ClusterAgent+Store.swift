@@ -12,6 +12,7 @@ extension ClusterAgent {
       let (startedAt, history) = (clock(), store.identity.history)
       let rows = try await store.slots()
       guard let rooms else { return merge(storeRows: rows, startedAt: startedAt) }
+      state.withLock { $0.latency.recordRead(latency: clock() - startedAt) }
       try await takeReading(of: rows, startedAt: startedAt, history: history, store)
       // Under the lock that claims take to tell the rooms.
       carryOut(state.withLock { $0.governor?.reconcile(served: rooms.registry.servedSlots) ?? [] })
@@ -30,7 +31,9 @@ extension ClusterAgent {
   ) async throws(StoreError) {
     // Around a death or a restart it matters who has written last.
     let isCalm = state.withLock { startedAt - $0.memberChangedAt > deadlines.heartbeatDead }
+    let nodesStartedAt = clock()
     let nodes = try await store.nodes(punctualWithin: isCalm ? deadlines.heartbeatPunctual : .zero)
+    state.withLock { $0.latency.recordRead(latency: clock() - nodesStartedAt) }
     guard store.identity.history == history else { return }
     let reading = StoreReading(
       startedAt: startedAt, endedAt: clock(),

@@ -2,8 +2,11 @@ public import RoomCore
 
 /// Decides whether a node is so much further from the store than its peers that they should serve its rooms.
 ///
-/// It compares the node's fastest recent heartbeat write with their slowest. So a single slow write means nothing, and
+/// It compares the node's fastest recent heartbeat write with their slowest. So one slow write alone means nothing, and
 /// neither does a store that is slow for all. At least half of the nodes must be fast, so yielding cannot cascade.
+///
+/// On a busy node a write queues behind other slow statements, and a second one would come late. So a write that has been
+/// pending for the whole window is enough if a slow read has finished meanwhile: the link then is slow, and not stalled.
 public struct StoreLatencyMonitor: Sendable {
   private static let slowLatency = Duration.milliseconds(200)
   private static let slowFactor = 4
@@ -16,6 +19,8 @@ public struct StoreLatencyMonitor: Sendable {
 
   private var writes: [(startedAt: MonotonicTime, latency: Duration)] = []
   private var pendingSince: MonotonicTime?
+  /// Of the last read that has finished since the last write began.
+  private var readLatency = Duration.zero
   private var peers: [NodeID: (latency: Duration, requestedAt: MonotonicTime)] = [:]
   private var changedAt = MonotonicTime.distantPast
   private var backoff = Duration.zero
@@ -25,7 +30,11 @@ public struct StoreLatencyMonitor: Sendable {
 
   public var maxLatency: Duration { writes.map(\.latency).max() ?? .zero }
 
-  private var minLatency: Duration { writes.count < 2 ? .zero : writes.map(\.latency).min() ?? .zero }
+  private var minLatency: Duration {
+    let ofWrites = writes.count < 2 ? .zero : writes.map(\.latency).min() ?? .zero
+    guard let last = writes.last, last.startedAt == pendingSince, last.latency >= Self.window else { return ofWrites }
+    return max(ofWrites, min(last.latency, readLatency))
+  }
 
   /// Whether the peers' latencies are needed.
   public var isComparing: Bool { isYielding || minLatency > Self.slowLatency }
@@ -41,13 +50,15 @@ public struct StoreLatencyMonitor: Sendable {
     view.live.filter { $0.node != view.me && $0.member.weight > 0 }.map(\.node)
   }
 
-  public mutating func beginWrite(now: MonotonicTime) { pendingSince = now }
+  public mutating func beginWrite(now: MonotonicTime) { (pendingSince, readLatency) = (now, .zero) }
+
+  public mutating func recordRead(latency: Duration) { readLatency = latency }
 
   public mutating func endWrite(now: MonotonicTime) {
     if let startedAt = pendingSince.take() { record(startedAt: startedAt, now: now) }
   }
 
-  /// Counts a pending write that is already slow. On a busy node it also waits for other slow statements.
+  /// Counts a pending write that is already slow.
   public mutating func tick(now: MonotonicTime) {
     if let pendingSince, now - pendingSince > Self.slowLatency { record(startedAt: pendingSince, now: now) }
   }

@@ -48,6 +48,25 @@ struct StoreLatencyMonitorTests {
     #expect(monitor.isComparing)
   }
 
+  @Test(
+    "a write that is pending for two seconds counts if the last read that has finished meanwhile was slow",
+    arguments: [
+      (2000, [1500], true), (1900, [1500], false), (3000, [], false), (9000, [2], false), (3000, [2900, 2], false),
+    ])
+  func queuedWrite(pendingMillis: Int, readMillis: [Int], isSlow: Bool) {
+    var monitor = StoreLatencyMonitor()
+    monitor.beginWrite(now: Scene.at(0))
+    monitor.endWrite(now: Scene.at(2))
+    monitor.recordRead(latency: .milliseconds(700))
+    monitor.beginWrite(now: Scene.at(750))
+    for millis in readMillis { monitor.recordRead(latency: .milliseconds(millis)) }
+    monitor.tick(now: Scene.at(750 + pendingMillis))
+    #expect(monitor.isComparing == isSlow)
+    // It may have been a pause of the whole process.
+    monitor.endWrite(now: Scene.at(750 + pendingMillis))
+    #expect(!monitor.isComparing)
+  }
+
   @Test func itReturnsWhenItIsFastAgain() {
     #expect(changes(peers: [2, 2]) { (10..<40).contains($0) ? 1500 : 2 } == [14, 44])
   }
