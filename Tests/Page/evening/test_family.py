@@ -71,10 +71,10 @@ def test_a_family_orders_together_and_again_a_week_later(setting, serve, person,
     asha.add("Samosa")
     asha.wait_for_dish("Samosa")
     with stage.scene("joining"):
-        ravi.page.goto(stage.server.url + notification(pushes, ravi))
-        ravi.add("Dal Makhani")
         # The open menu finds it out by itself.
         expect(nani.page.locator(".now p")).to_have_text("Family is ordering nowAsha")
+        ravi.page.goto(stage.server.url + notification(pushes, ravi))
+        ravi.add("Dal Makhani")
         press(nani.page, "Join order")
         nani.add("Palak Paneer")
         expect(asha.cart.locator(".item")).to_have_count(3)
