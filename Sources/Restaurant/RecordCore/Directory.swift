@@ -22,7 +22,7 @@ package struct Directory: Sendable {
   /// False until `loadDefaults` has run.
   package internal(set) var hasLegacyDefaults = false
   package let rollupLocks = TenantLocks()
-  private let turns: TenantTurns
+  let turns: TenantTurns
 
   /// - Parameters:
   ///   - makeSecret: returns 32 unpredictable bytes.

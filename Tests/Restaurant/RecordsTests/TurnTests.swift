@@ -1,3 +1,4 @@
+import Foundation
 import Link
 import Logging
 import RoomCore
@@ -16,6 +17,37 @@ struct TurnTests {
   private final class Tally: Sendable { let count = Mutex(0) }
 
   private static let add = "INSERT INTO secrets (name, value) VALUES ($1, $2)"
+
+  /// Runs `body` with the turns of a new store.
+  ///
+  /// - Returns: the names of the secrets that were committed.
+  private func namesCommitted(
+    in engine: Engine, isYielding: @escaping @Sendable () -> Bool,
+    by body: (TenantTurns, any RecordStore) async throws -> Void
+  ) async throws -> [String] {
+    let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
+    let store = try await place.open()
+    let turns = TenantTurns(
+      store: store, news: NewsExchange(), isYielding: isYielding, executor: nil, now: { Timestamp(millis: 0) })
+    try await body(turns, store)
+    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets ORDER BY name") }
+    await store.close()
+    withExtendedLifetime(place) {}
+    return names
+  }
+
+  /// Holds a change in its transaction until another one is queued behind it.
+  private final class Pause: Sendable {
+    let hasBegun = Latch<Void>()
+    private let isOver = Atomic(false)
+
+    /// Blocks the store's thread. If the transaction is repeated, it returns at once.
+    func untilQueued(in turns: TenantTurns) {
+      hasBegun.open()
+      while !isOver.load(ordering: .relaxed), turns.queueLength(of: "t") == 0 { Thread.sleep(forTimeInterval: 0.001) }
+      isOver.store(true, ordering: .relaxed)
+    }
+  }
 
   @Test("changes of a tenant in two processes see each other, and none is repeated", arguments: Engine.allCases)
   func oneAfterAnother(engine: Engine) async throws {
@@ -46,110 +78,94 @@ struct TurnTests {
 
   @Test("a slow node leaves background work to the tenant's new owner, and still serves requests")
   func yielding() async throws {
-    let place = try await RecordPlace(.sqlite, records: DirectorySchema.migrations)
-    let store = try await place.open()
-    let turns = TenantTurns(
-      store: store, news: NewsExchange(), isYielding: { true }, executor: nil, now: { Timestamp(millis: 0) })
-    let write: @Sendable (String) async throws -> Void = { name in
-      try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, name, "") }
-    }
-    let work = TenantWork("test", mostAtOnce: 1, logger: Logger(label: "test"))
-    work.wake("t")
-    let (results, finish) = AsyncStream<Void>.makeStream()
-    let worker = Task {
-      await work.run(clock: ContinuousClock()) { _ in
-        await #expect(throws: StoreError.self) { try await write("background") }
-        finish.finish()
-        return false
+    let names = try await namesCommitted(in: .sqlite, isYielding: { true }) { turns, _ in
+      let write: @Sendable (String) async throws -> Void = { name in
+        try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, name, "") }
       }
+      let work = TenantWork("test", mostAtOnce: 1, logger: Logger(label: "test"))
+      work.wake("t")
+      let (results, finish) = AsyncStream<Void>.makeStream()
+      let worker = Task {
+        await work.run(clock: ContinuousClock()) { _ in
+          await #expect(throws: StoreError.self) { try await write("background") }
+          finish.finish()
+          return false
+        }
+      }
+      for await _ in results {}
+      worker.cancel()
+      try await write("request")
     }
-    for await _ in results {}
-    worker.cancel()
-    try await write("request")
-    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets") }
     #expect(names == ["request"])
-    await store.close()
-    withExtendedLifetime(place) {}
   }
 
   @Test(
     "background work that has begun gives up the tenant's lock when the node yields, and waiting requests still run")
   func yieldingMidway() async throws {
-    let place = try await RecordPlace(.postgres, records: DirectorySchema.migrations)
-    let store = try await place.open()
-    let (roundTrips, hasBegun) = (Tally(), Latch<Void>())
-    let turns = TenantTurns(
-      store: store, news: NewsExchange(), isYielding: { roundTrips.count.withLock { $0 > 0 } }, executor: nil,
-      now: { Timestamp(millis: 0) })
-    async let background: Void = TenantWork.$isRunning.withValue(true) {
-      try await turns.write("t", needsFreshSnapshot: false) { records in
-        hasBegun.open()
-        try records.run(Self.add, "background", "")
-        for step in 0..<4 {
-          try records.run("SELECT \(step) FROM pg_sleep(0.2)")
-          roundTrips.count.withLock { $0 += 1 }
+    let (roundTrips, pause) = (Tally(), Pause())
+    let isYielding: @Sendable () -> Bool = { roundTrips.count.withLock { $0 > 0 } }
+    let names = try await namesCommitted(in: .postgres, isYielding: isYielding) { turns, store in
+      async let background: Void = TenantWork.$isRunning.withValue(true) {
+        try await turns.write("t", needsFreshSnapshot: false) { records in
+          pause.untilQueued(in: turns)
+          try records.run(Self.add, "background", "")
+          for step in 0..<4 {
+            try records.run("SELECT \(step)")
+            roundTrips.count.withLock { $0 += 1 }
+          }
         }
       }
+      _ = await pause.hasBegun.wait()
+      try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "request", "") }
+      do {
+        try await background
+        Issue.record("the background work was committed")
+      } catch StoreError.unavailable {
+        #expect(roundTrips.count.withLock { $0 } == 1)
+      }
+      let locks = try await store.readRecords {
+        try $0.first(
+          Int.self,
+          """
+          SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
+          WHERE locktype = 'advisory' AND datname = current_database()
+          """)
+      }
+      #expect(locks == 0)
     }
-    _ = await hasBegun.wait()
-    try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "request", "") }
-    do {
-      try await background
-      Issue.record("the background work was committed")
-    } catch StoreError.unavailable {
-      #expect(roundTrips.count.withLock { $0 } == 1)
-    }
-    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets") }
-    let locks = try await store.readRecords {
-      try $0.first(
-        Int.self,
-        """
-        SELECT count(*) FROM pg_locks JOIN pg_database ON pg_database.oid = database
-        WHERE locktype = 'advisory' AND datname = current_database()
-        """)
-    }
-    #expect(names == ["request"] && locks == 0)
-    await store.close()
-    withExtendedLifetime(place) {}
+    #expect(names == ["request"])
   }
 
   @Test("a request is committed although background work in its transaction is refused")
   func yieldingInGroup() async throws {
-    let place = try await RecordPlace(.postgres, records: DirectorySchema.migrations)
-    let store = try await place.open()
-    let hasBegun = Latch<Void>()
-    let turns = TenantTurns(
-      store: store, news: NewsExchange(), isYielding: { true }, executor: nil, now: { Timestamp(millis: 0) })
-    async let request: Void = turns.write("t", needsFreshSnapshot: false) { records in
-      hasBegun.open()
-      try records.run("SELECT 1 FROM pg_sleep(0.5)")
-      // To send two writes together, a new connection reads the catalog before the commit.
-      for name in ["first", "second"] { try records.run(Self.add, name, "") }
-    }
-    _ = await hasBegun.wait()
-    await #expect(throws: StoreError.self) {
-      try await TenantWork.$isRunning.withValue(true) {
-        try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "background", "") }
+    let pause = Pause()
+    let names = try await namesCommitted(in: .postgres, isYielding: { true }) { turns, _ in
+      async let request: Void = turns.write("t", needsFreshSnapshot: false) { records in
+        pause.untilQueued(in: turns)
+        // To send two writes together, a new connection reads the catalog before the commit.
+        for name in ["first", "second"] { try records.run(Self.add, name, "") }
       }
+      _ = await pause.hasBegun.wait()
+      await #expect(throws: StoreError.self) {
+        try await TenantWork.$isRunning.withValue(true) {
+          try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "background", "") }
+        }
+      }
+      try await request
     }
-    try await request
-    let names = try await store.readRecords { try $0.values(String.self, "SELECT name FROM secrets ORDER BY name") }
     #expect(names == ["first", "second"])
-    await store.close()
-    withExtendedLifetime(place) {}
   }
 
   @Test("a change that needs a fresh snapshot sees what was committed after the running turn began")
   func freshSnapshot() async throws {
     let harness = try await DirectoryHarness(.postgres)
     let count = "SELECT count(*) FROM secrets"
-    let hasSnapshot = Latch<Void>()
+    let (pause, turns) = (Pause(), harness.directory.turns)
     async let running: Void = harness.directory.write("t") { records in
       _ = try records.run(count)
-      hasSnapshot.open()
-      _ = try records.run("SELECT 1 FROM pg_sleep(0.5)")
+      pause.untilQueued(in: turns)
     }
-    _ = await hasSnapshot.wait()
+    _ = await pause.hasBegun.wait()
     _ = try await harness.store.writeWithOneStatement { try $0.run(Self.add, "outside", "") }
     #expect(try await harness.directory.write("t", needsFreshSnapshot: true) { try $0.first(Int.self, count) } == 1)
     try await running

@@ -76,6 +76,9 @@ final class TenantTurns: Sendable {
     }
   }
 
+  /// How many of the tenant's changes wait for a transaction.
+  func queueLength(of tenant: TenantID) -> Int { waiting.withLock { $0[tenant]?.count ?? 0 } }
+
   private func enqueue<Value: Sendable>(
     _ tenant: TenantID, needsFreshSnapshot: Bool, _ body: @escaping @Sendable (TenantTurn) throws -> Value
   ) async throws -> Value {
@@ -113,7 +116,7 @@ final class TenantTurns: Sendable {
   }
 
   private func commit(_ first: Change, of tenant: TenantID) async {
-    let group = Group(initialCount: 1 + waiting.withLock { $0[tenant]?.count ?? 0 })
+    let group = Group(initialCount: 1 + queueLength(of: tenant))
     group.changes.withLock { $0 = [first] }
     do {
       let (results, told) = try await store.writeRecords(inTurnOf: tenant) { records in
