@@ -70,9 +70,9 @@ def test_a_family_orders_together_and_again_a_week_later(setting, serve, person,
     press(asha.page, "Order with Family")
     asha.add("Samosa")
     asha.wait_for_dish("Samosa")
+    # The open menu finds it out by itself.
+    expect(nani.page.locator(".now p")).to_have_text("Family is ordering nowAsha")
     with stage.scene("joining"):
-        # The open menu finds it out by itself.
-        expect(nani.page.locator(".now p")).to_have_text("Family is ordering nowAsha")
         ravi.page.goto(stage.server.url + notification(pushes, ravi))
         ravi.add("Dal Makhani")
         press(nani.page, "Join order")
