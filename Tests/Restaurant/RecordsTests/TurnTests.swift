@@ -18,11 +18,11 @@ struct TurnTests {
 
   private static let add = "INSERT INTO secrets (name, value) VALUES ($1, $2)"
 
-  /// Runs `body` with the turns of a new store.
+  /// Runs `body` with the turns of a new store, on a node that yields unless `isYielding` says otherwise.
   ///
   /// - Returns: the names of the secrets that were committed.
   private func namesCommitted(
-    in engine: Engine, isYielding: @escaping @Sendable () -> Bool,
+    in engine: Engine, isYielding: @escaping @Sendable () -> Bool = { true },
     by body: (TenantTurns, any RecordStore) async throws -> Void
   ) async throws -> [String] {
     let place = try await RecordPlace(engine, records: DirectorySchema.migrations)
@@ -45,8 +45,10 @@ struct TurnTests {
     func untilQueued(in turns: TenantTurns) {
       hasBegun.open()
       while !isOver.load(ordering: .relaxed), turns.queueLength(of: "t") == 0 { Thread.sleep(forTimeInterval: 0.001) }
-      isOver.store(true, ordering: .relaxed)
+      end()
     }
+
+    func end() { isOver.store(true, ordering: .relaxed) }
   }
 
   @Test("changes of a tenant in two processes see each other, and none is repeated", arguments: Engine.allCases)
@@ -78,7 +80,7 @@ struct TurnTests {
 
   @Test("a slow node leaves background work to the tenant's new owner, and still serves requests")
   func yielding() async throws {
-    let names = try await namesCommitted(in: .sqlite, isYielding: { true }) { turns, _ in
+    let names = try await namesCommitted(in: .sqlite) { turns, _ in
       let write: @Sendable (String) async throws -> Void = { name in
         try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, name, "") }
       }
@@ -139,7 +141,7 @@ struct TurnTests {
   @Test("a request is committed although background work in its transaction is refused")
   func yieldingInGroup() async throws {
     let pause = Pause()
-    let names = try await namesCommitted(in: .postgres, isYielding: { true }) { turns, _ in
+    let names = try await namesCommitted(in: .postgres) { turns, _ in
       async let request: Void = turns.write("t", needsFreshSnapshot: false) { records in
         pause.untilQueued(in: turns)
         // To send two writes together, a new connection reads the catalog before the commit.
@@ -165,6 +167,7 @@ struct TurnTests {
       _ = try records.run(count)
       pause.untilQueued(in: turns)
     }
+    defer { pause.end() }
     _ = await pause.hasBegun.wait()
     _ = try await harness.store.writeWithOneStatement { try $0.run(Self.add, "outside", "") }
     #expect(try await harness.directory.write("t", needsFreshSnapshot: true) { try $0.first(Int.self, count) } == 1)
