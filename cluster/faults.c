@@ -1,8 +1,9 @@
 // Simulates disk and clock faults for drills. The library is preloaded into a process. The file FAULTS_FILE, which
 // cluster/faults writes, says which faults are active.
 //
-// Disk faults affect files whose paths begin with FAULTS_PATH. If FAULTS_FULL_PATH is given, only files with that prefix
-// can be full. Clock faults affect the time of day, but not monotonic clocks, as when the time of a machine is changed.
+// Disk faults affect files whose paths begin with FAULTS_PATH. If FAULTS_FULL_PATH is given, is_full 1 affects only the
+// files with that prefix, and is_full 2 all of them. Clock faults affect the time of day, but not monotonic clocks, as when
+// the time of a machine is changed.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
@@ -50,10 +51,15 @@ __attribute__((constructor)) static void open_faults(void) {
     perror(file);
     _exit(1);
   }
+  // Copies, because PostgreSQL overwrites the environment's memory with the title of its process.
+  const char *full_prefix = getenv("FAULTS_FULL_PATH");
+  path = strdup(prefix);
+  full_path = strdup(full_prefix ? full_prefix : prefix);
+  if (!path || !full_path) {
+    perror("strdup");
+    _exit(1);
+  }
   faults = there;
-  path = prefix;
-  full_path = getenv("FAULTS_FULL_PATH");
-  if (!full_path) full_path = path;
 }
 
 // Regular files only: sockets do not use the disk.
@@ -69,9 +75,10 @@ static int is_there(int descriptor, const char *path) {
 }
 
 static int is_refused(int descriptor) {
-  if (!faults->is_full) return 0;
+  int64_t is_full = faults->is_full;
+  if (!is_full) return 0;
   int before = errno;
-  int is_refused = is_there(descriptor, full_path);
+  int is_refused = is_there(descriptor, is_full == 2 ? path : full_path);
   errno = before;
   if (is_refused) faults->refused++;
   return is_refused;
