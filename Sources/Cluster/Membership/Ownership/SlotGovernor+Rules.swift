@@ -57,7 +57,7 @@ extension SlotGovernor {
       return []
     }
     let since = minoritySince ?? now
-    minoritySince = since
+    (minoritySince, lastIsolatedAt) = (since, now)
     guard now - since >= stepDownDelay, !hasSteppedDown else { return [] }
     hasSteppedDown = true
     return [.stepDown(.minority(reached: reached.count, fresh: fresh.count), giveUpAll())]
@@ -322,8 +322,12 @@ extension SlotGovernor {
     guard let entry else {
       return isSilent(owner, since: nil, observed: deadlines.heartbeatInterval * 2, reading: reading, now: now)
     }
-    // This node was cut off from all others, and may not know yet which of them live.
-    guard entry.status.isLive else { return returnedAt.map { now - $0 >= deadlines.returnGrace } ?? true }
-    return isSilent(owner, since: entry.since, observed: deadlines.heartbeatDead, reading: reading, now: now)
+    if entry.status.isLive {
+      return isSilent(owner, since: entry.since, observed: deadlines.heartbeatDead, reading: reading, now: now)
+    }
+    // A node that was cut off from all others may not know yet which of them live.
+    if let returnedAt, now - returnedAt < deadlines.returnGrace { return false }
+    return now - lastIsolatedAt >= deadlines.returnGrace
+      || !freshNodes(view, reading: reading, now: now).contains(owner)
   }
 }

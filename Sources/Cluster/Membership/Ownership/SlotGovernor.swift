@@ -80,6 +80,8 @@ public struct SlotGovernor: Sendable {
   var minoritySince: MonotonicTime?
   /// When this node reached a majority again after it had stepped down.
   var returnedAt: MonotonicTime?
+  /// When this node was last in a minority, or a gap in its reads of the store ended. It may not have stepped down.
+  var lastIsolatedAt = MonotonicTime.distantPast
   /// Where the slots should be, as of the last `decide`.
   public internal(set) var placement = Placement(over: [])
   var placedAt = MonotonicTime.distantPast
@@ -143,6 +145,7 @@ public struct SlotGovernor: Sendable {
     guard reading.startedAt >= self.reading?.startedAt ?? reading.startedAt else { return }
     let longestGap = deadlines.freshness + deadlines.readingInterval + storeLatency * 2
     let isRegular = self.reading.map { reading.endedAt - $0.endedAt <= longestGap } ?? false
+    if !isRegular, self.reading != nil { lastIsolatedAt = reading.endedAt }
     latencies = latencies.suffix(3) + [reading.latency]
     storeLatency = latencies.reduce(.zero, max)
     let isWritable = reading[me].map { $0.age <= maxFreshAge } ?? false

@@ -201,7 +201,8 @@ public struct Deadlines: Sendable, Equatable {
   public var stepDownGrace: Duration = .milliseconds(2500)
 
   /// How long a node that had stepped down and reaches a majority again claims nothing from members that it considers
-  /// dead. Default 2 s.
+  /// dead. After a shorter time in a minority, or a gap in its reads of the store, it waits only for members that still
+  /// write heartbeats. Default 2 s.
   ///
   /// At least `reconnectInterval` and some rounds of gossip, which others may take to be heard from again. Less: it
   /// takes slots from live nodes. More: if a node dies in that time, its slots wait.

@@ -436,6 +436,41 @@ struct SlotGovernorTests {
     #expect(!stepsDown(status: .dead, isGone: true, ageMillis: 2400, diedMillisAgo: -3000))
   }
 
+  enum Isolation: CaseIterable { case fromPeersAndStore, brieflyFromPeers }
+
+  /// Node "a" was isolated, but has not stepped down. It reaches "b" again, and still takes "c" for dead.
+  private func returning(from isolation: Isolation, isGone: Bool = false) -> Seat {
+    var seat = Seat()
+    seat.own(0..<Slot.count, "c/1")
+    seat.heartbeats += [("b/1", 100), ("c/1", 100)]
+    seat.view = Scene.view(["a", "b", "c"].map { Scene.record($0) })
+    #expect(seat.pass(3000).isEmpty)
+    seat.view = Scene.view([Scene.record("a"), Scene.record("b", .dead), Scene.record("c", .dead)], since: 103_000)
+    switch isolation {
+    case .fromPeersAndStore: seat.now = seat.now + .seconds(15)
+    case .brieflyFromPeers: #expect(seat.pass(2000).isEmpty)
+    }
+    seat.view = Scene.view(
+      [Scene.record("a"), Scene.record("b"), Scene.record("c", .dead)], since: 103_000, gone: isGone ? ["c"] : [])
+    return seat
+  }
+
+  @Test(
+    "a node that was isolated gives a peer that still writes the time to refute its death",
+    arguments: Isolation.allCases, [false, true])
+  func returnGrace(isolation: Isolation, refusedConnections: Bool) {
+    var seat = returning(from: isolation, isGone: refusedConnections)
+    #expect(claims(in: seat.pass(1900)).isEmpty)
+    #expect(!claims(in: seat.pass(300)).isEmpty)
+  }
+
+  @Test("a node that was isolated does not wait for a dead peer with an old heartbeat", arguments: Isolation.allCases)
+  func noReturnGrace(isolation: Isolation) {
+    var seat = returning(from: isolation)
+    seat.heartbeats[2].ageMillis = 2600
+    #expect(!claims(in: seat.pass(100)).isEmpty)
+  }
+
   @Test("slots of a claim that ends after a step-down are released")
   func lateClaim() {
     var seat = Seat()

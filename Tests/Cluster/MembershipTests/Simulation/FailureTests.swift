@@ -134,6 +134,28 @@ struct FailureTests {
     }
   }
 
+  @Test(
+    "a node that was cut off from its peers and the store takes no slots from them when it returns",
+    arguments: UInt64(1)...8)
+  func returnsWithoutStepDown(seed: UInt64) {
+    let cluster = Self.settled(seed: seed, nodes: 3)
+    let won = cluster.store.claimsWon
+    cluster.partition([0], from: [1, 2])
+    cluster.setReachesStore(0, false)
+    cluster.run(for: .seconds(15))
+    let moved = cluster.store.claimsWon - won
+    // It reaches the store first, and then one peer before the other.
+    cluster.setReachesStore(0, true)
+    cluster.run(for: .seconds(1))
+    cluster.heal()
+    cluster.partition([0], from: [2])
+    cluster.run(for: .milliseconds(1500))
+    cluster.heal()
+    Self.expectSettled(cluster, within: .seconds(15), "after healing")
+    // What has moved away has moved back, and nothing else.
+    #expect(cluster.store.claimsWon - won == 2 * moved, "seed \(seed)")
+  }
+
   @Test("a node that was cut off does not take over when one of the other two is killed", arguments: 0..<3)
   func cutOffAndKilled(lonely: Int) {
     let cluster = Self.settled(seed: 1, nodes: 3)
