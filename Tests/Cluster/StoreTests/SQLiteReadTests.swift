@@ -4,6 +4,7 @@ import RoomCore
 import Store
 import StoreTesting
 import Synchronization
+import TestSupport
 import Testing
 
 /// Reads while connections are opened and closed.

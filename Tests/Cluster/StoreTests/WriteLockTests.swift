@@ -2,6 +2,7 @@ import Foundation
 import RoomCore
 import StoreTesting
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import Store

@@ -5,6 +5,7 @@ import RoomCore
 import Store
 import StoreTesting
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import BackOffice
@@ -36,19 +37,16 @@ struct TurnTests {
     return names
   }
 
-  /// Holds a change in its transaction until another one is queued behind it.
-  private final class Pause: Sendable {
-    let hasBegun = Latch<Void>()
-    private let isOver = Atomic(false)
-
-    /// Blocks the store's thread. If the transaction is repeated, it returns at once.
-    func untilQueued(in turns: TenantTurns) {
-      hasBegun.open()
-      while !isOver.load(ordering: .relaxed), turns.queueLength(of: "t") == 0 { Thread.sleep(forTimeInterval: 0.001) }
-      end()
-    }
-
-    func end() { isOver.store(true, ordering: .relaxed) }
+  /// Runs `body` when a change is blocked at the gate, and opens the gate when `body` has queued another change.
+  private func queue(behind gate: Gate, in turns: TenantTurns, by body: () async throws -> Void) async throws {
+    defer { gate.open() }
+    try await eventually("a change at the gate") { gate.waiting > 0 }
+    async let opened: Void = {
+      defer { gate.open() }
+      try await eventually("a queued change") { turns.queueLength(of: "t") > 0 }
+    }()
+    try await body()
+    try await opened
   }
 
   @Test("changes of a tenant in two processes see each other, and none is repeated", arguments: Engine.allCases)
@@ -104,12 +102,13 @@ struct TurnTests {
   @Test(
     "background work that has begun gives up the tenant's lock when the node yields, and waiting requests still run")
   func yieldingMidway() async throws {
-    let (roundTrips, pause) = (Tally(), Pause())
+    let (roundTrips, gate) = (Tally(), Gate())
+    gate.shut()
     let isYielding: @Sendable () -> Bool = { roundTrips.count.withLock { $0 > 0 } }
     let names = try await namesCommitted(in: .postgres, isYielding: isYielding) { turns, store in
       async let background: Void = TenantWork.$isRunning.withValue(true) {
         try await turns.write("t", needsFreshSnapshot: false) { records in
-          pause.untilQueued(in: turns)
+          gate.pass()
           try records.run(Self.add, "background", "")
           for step in 0..<4 {
             try records.run("SELECT \(step)")
@@ -117,8 +116,9 @@ struct TurnTests {
           }
         }
       }
-      _ = await pause.hasBegun.wait()
-      try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "request", "") }
+      try await queue(behind: gate, in: turns) {
+        try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "request", "") }
+      }
       do {
         try await background
         Issue.record("the background work was committed")
@@ -140,17 +140,19 @@ struct TurnTests {
 
   @Test("a request is committed although background work in its transaction is refused")
   func yieldingInGroup() async throws {
-    let pause = Pause()
+    let gate = Gate()
+    gate.shut()
     let names = try await namesCommitted(in: .postgres) { turns, _ in
       async let request: Void = turns.write("t", needsFreshSnapshot: false) { records in
-        pause.untilQueued(in: turns)
+        gate.pass()
         // To send two writes together, a new connection reads the catalog before the commit.
         for name in ["first", "second"] { try records.run(Self.add, name, "") }
       }
-      _ = await pause.hasBegun.wait()
-      await #expect(throws: StoreError.self) {
-        try await TenantWork.$isRunning.withValue(true) {
-          try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "background", "") }
+      try await queue(behind: gate, in: turns) {
+        await #expect(throws: StoreError.self) {
+          try await TenantWork.$isRunning.withValue(true) {
+            try await turns.write("t", needsFreshSnapshot: false) { _ = try $0.run(Self.add, "background", "") }
+          }
         }
       }
       try await request
@@ -162,15 +164,17 @@ struct TurnTests {
   func freshSnapshot() async throws {
     let harness = try await DirectoryHarness(.postgres)
     let count = "SELECT count(*) FROM secrets"
-    let (pause, turns) = (Pause(), harness.directory.turns)
+    let gate = Gate()
+    gate.shut()
     async let running: Void = harness.directory.write("t") { records in
       _ = try records.run(count)
-      pause.untilQueued(in: turns)
+      gate.pass()
     }
-    defer { pause.end() }
-    _ = await pause.hasBegun.wait()
-    _ = try await harness.store.writeWithOneStatement { try $0.run(Self.add, "outside", "") }
-    #expect(try await harness.directory.write("t", needsFreshSnapshot: true) { try $0.first(Int.self, count) } == 1)
+    try await queue(behind: gate, in: harness.directory.turns) {
+      _ = try await harness.store.writeWithOneStatement { try $0.run(Self.add, "outside", "") }
+      let seen = try await harness.directory.write("t", needsFreshSnapshot: true) { try $0.first(Int.self, count) }
+      #expect(seen == 1)
+    }
     try await running
     await harness.store.close()
   }
