@@ -121,7 +121,8 @@ Cluster:
   slots_wait_seconds: >-
     for how long this node has been unable to claim or hand off slots; from 5 s on the log has the cause
   gossip_sent_total gossip_round_trip_seconds: >-
-    about 10 messages a second at rest; how long members take to respond. Above 0.04, failures are detected later
+    about 10 messages a second at rest; how long members take to respond, or 0 after 10 s without a response. Above 0.04, failures are
+    detected later
   peer_tunnels: >-
     nodes that this process only reaches through another node
   foreign_peers: >-

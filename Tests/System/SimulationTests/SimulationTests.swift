@@ -15,7 +15,8 @@ struct SimulationTests {
   }
 
   @Test(
-    "the cluster comes to rest beside a node that cannot dial, or a gateway that cannot be dialed", arguments: [17, 29])
+    "the cluster comes to rest beside a node that cannot dial, or a gateway that cannot be dialed",
+    arguments: [17, 29, 89])
   func firewall(seed: Int) async throws {
     let output = try await simulate(["--seeds", "1", "--first", "\(seed)"]).output
     #expect(output.contains("0 break safety, 0 liveness"), "\(output.suffix(4000))")

@@ -6,6 +6,7 @@ internal import RoomCore
 struct RoundTrips: Sendable {
   private static let maxPending = 64
   private static let maxSamples = 8
+  private static let maxAge = Duration.seconds(10)
 
   private var pending: [(sequence: UInt64, sentAt: MonotonicTime)] = []
   /// The latest of each of the last members.
@@ -23,10 +24,15 @@ struct RoundTrips: Sendable {
     guard let position = pending.lastIndex(where: { $0.sequence == sequence }) else { return nil }
     let time = now - pending.remove(at: position).sentAt
     // In a small cluster nothing would displace the samples of members that have gone.
-    samples.removeAll { $0.node == node || now - $0.at > .seconds(10) }
+    samples.removeAll { $0.node == node || now - $0.at > Self.maxAge }
     samples = samples.suffix(Self.maxSamples - 1) + [(node, time, now)]
     typical = samples.map(\.time).sorted().dropLast().last ?? time
     return time
+  }
+
+  /// A member that is cut off gets no acks, so its last samples would extend its timeouts for as long as that lasts.
+  mutating func expire(now: MonotonicTime) {
+    if let latest = samples.last?.at, now - latest > Self.maxAge { (samples, typical) = ([], .zero) }
   }
 
   /// After a pause of this process, which says nothing about the others.

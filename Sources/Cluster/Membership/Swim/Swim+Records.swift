@@ -181,6 +181,7 @@ extension Swim {
 
   mutating func advance(to now: MonotonicTime) {
     noticePause(now: now)
+    roundTrips.expire(now: now)
     if now >= budget.renewsAt { budget = SendBudget(renewsAt: now + deadlines.budgetInterval * pace) }
   }
 

@@ -410,6 +410,20 @@ struct SwimTests {
     #expect(a.status("b") == .suspect)
   }
 
+  @Test("a late ack no longer extends the timeouts after 10 s without another one")
+  func roundTripsExpire() throws {
+    var a = Driven(knowing: [b], isConnected: false)
+    a.pass(200)
+    let sequence = try #require(a.pings(to: "b").last)
+    a.pass(1000)
+    a.hear(.ack(sequence: sequence, target: b.node), from: b)
+    a.pass(9900)
+    #expect(a.swim.roundTrip >= .seconds(1))
+    a.pass(4000)
+    #expect(a.swim.roundTrip == .zero)
+    #expect(a.status("b") == .dead)
+  }
+
   @Test("a member that never responds is suspected once it has had the time to connect")
   func connecting() {
     var a = Driven(knowing: [b], isConnected: false)
