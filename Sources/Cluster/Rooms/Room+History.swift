@@ -17,7 +17,11 @@ extension Room {
       needsAccessCheck: hasAccessCheck && !sessions.accessLog.hasAccess(viewer, after: since))
   }
 
-  func begin(_ catchUp: CatchUp<Logic>) {
+  /// - Parameter committed: the events of the turn in which the client has resumed.
+  func begin(_ catchUp: CatchUp<Logic>, committed: [Recorded<Logic.Event>]) {
+    var catchUp = catchUp
+    // After a failover, most clients have only missed the operations that others have resent just before them.
+    if let first = committed.first, first.sequence <= catchUp.since.next { catchUp.records = committed }
     guard catchUp.needsAccessCheck else {
       Task { await self.sendHistory(for: catchUp) }
       return
@@ -93,22 +97,22 @@ extension Room {
   }
 
   private func history(for catchUp: CatchUp<Logic>) async throws -> [[UInt8]]? {
-    let rows = try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head)
+    let rows =
+      catchUp.records == nil
+      ? try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head) : []
     guard let rows else { return nil }
     steps.begin(catchUp.step, in: id)
     defer { steps.end() }
+    let records = try catchUp.records ?? rows.flatMap { try JournalText.read($0.text, from: $0.first) }
     let encoder = encoder(for: catchUp.participant, scope: catchUp.step.scope)
     var texts: [[UInt8]] = []
     var expected = catchUp.since.next
-    for row in rows {
-      let records: [Recorded<Logic.Event>] = try JournalText.read(row.text, from: row.first)
-      for record in records where expected <= record.sequence && record.sequence <= catchUp.head {
-        guard record.sequence == expected else { return nil }
-        expected = expected.next
-        let encoder = record.sequence == catchUp.head ? encoder.addingView(changedSince: nil) : encoder
-        let text = encoder.announcement(of: record, state: catchUp.state, online: [], in: .delta)
-        if let text { texts.append(text) }
-      }
+    for record in records where expected <= record.sequence && record.sequence <= catchUp.head {
+      guard record.sequence == expected else { return nil }
+      expected = expected.next
+      let encoder = record.sequence == catchUp.head ? encoder.addingView(changedSince: nil) : encoder
+      let text = encoder.announcement(of: record, state: catchUp.state, online: [], in: .delta)
+      if let text { texts.append(text) }
     }
     return expected == catchUp.head.next ? texts : nil
   }
@@ -127,6 +131,8 @@ struct CatchUp<Logic: RoomLogic>: Sendable {
   let step: RoomStep
   /// Whether the participant may have lacked access at one of the events.
   let needsAccessCheck: Bool
+  /// Committed events that include all missed ones; nil if they must be read from the store.
+  var records: [Recorded<Logic.Event>]?
 
   var viewer: ParticipantID { participant ?? .anonymous }
 }

@@ -421,7 +421,7 @@ public actor Room<Encoder: RoomEncoder> {
       answer(reply)
       steps.end()
     }
-    for catchUp in turn.catchUps { begin(catchUp) }
+    for catchUp in turn.catchUps { begin(catchUp, committed: turn.records) }
     environment.metrics.events.increment(by: turn.records.count)
   }
 

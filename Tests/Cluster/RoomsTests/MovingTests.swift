@@ -140,6 +140,29 @@ struct MovingTests {
     }
   }
 
+  @Test(
+    "Of the clients that wait for a room to load, only those who missed events at the previous owner read the journal",
+    arguments: [(lastSeen: Int64(2), reads: 0), (lastSeen: 1, reads: 1)])
+  func resentOperations(lastSeen: Int64, reads: Int) async throws {
+    try await withHouse { house in
+      let bob = await house.connect(ward)
+      for number in 1...2 { _ = await bob.ask(.add(1), by: "bob", "\(number)") }
+      try await house.restart()
+      house.store.close(.load)
+      let clients = [2, 2, 2, 2, lastSeen].map { (client: house.client(ward), seen: $0) }
+      for (index, (client, seen)) in clients.enumerated() {
+        client.open(as: "guest\(index)", rehomedAt: seen)
+        client.send(.add(1), by: "guest\(index)", "resent", after: seen)
+      }
+      house.store.open(.load)
+      for (client, seen) in clients {
+        await client.sees(upTo: 7)
+        #expect(client.sights.compactMap(\.position) == Array(seen + 1...7))
+      }
+      #expect(house.store.calls(at: .journal) == reads)
+    }
+  }
+
   @Test("Presence is announced once, after the clients had time to reconnect")
   func presence() async throws {
     try await withHouse { house in
