@@ -20,8 +20,9 @@ extension Room {
   /// - Parameter committed: the events of the turn in which the client has resumed.
   func begin(_ catchUp: CatchUp<Logic>, committed: [Recorded<Logic.Event>]) {
     var catchUp = catchUp
-    // After a failover, most clients have only missed the operations that others have resent just before them.
-    if let first = committed.first, first.sequence <= catchUp.since.next { catchUp.records = committed }
+    // After a failover, most clients have missed nothing, or only what others have resent just before them.
+    let firstInMemory = committed.first?.sequence ?? catchUp.head.next
+    if firstInMemory <= catchUp.since.next { catchUp.records = committed }
     guard catchUp.needsAccessCheck else {
       Task { await self.sendHistory(for: catchUp) }
       return

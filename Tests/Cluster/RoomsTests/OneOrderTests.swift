@@ -80,6 +80,19 @@ struct OneOrderTests {
     }
   }
 
+  @Test("A client that resumes and has missed nothing does not read the journal")
+  func emptyHistory() async throws {
+    try await withHouse { house in
+      let ann = await house.connect(ward)
+      _ = await ann.ask(.add(1), "1")
+      let bob = await house.connect(ward, since: 1)
+      _ = await ann.ask(.add(1), "2")
+      await bob.sees(upTo: 2)
+      #expect(bob.sights.first == .resumption("since 1 to 1") && bob.changes.count == 1)
+      #expect(house.store.calls(at: .journal) == 0)
+    }
+  }
+
   @Test("If the history cannot be read, the client gets a sync")
   func brokenHistory() async throws {
     try await withHouse { house in

@@ -63,6 +63,27 @@ struct SecretsTests {
     }
   }
 
+  @Test("missed events of the turn in which a client resumes need its access, too", arguments: [false, true])
+  func sameTurn(isExpelled: Bool) async throws {
+    try await ClubHouse<OpenClub>.run { club in
+      try await club.apply(.admitted("ben"))
+      try await club.restart()
+      club.house.store.close(.load)
+      let host = club.open("host", rehomedAt: 1)
+      let events: [Club.Event] = [
+        .expelled(isExpelled ? "ben" : "eva", code: "secret"), .recoded("shown"), .admitted("ben"),
+      ]
+      let operation = try club.operation(.apply(events: events), by: "host")
+      _ = club.registry.send(.operation(operation, session: host.number, opId: nil), to: club.id, from: host)
+      let ben = club.open("ben", rehomedAt: 1)
+      club.house.store.open(.load)
+      await club.house.until { ben.seen.isLive }
+      #expect(ben.fields("event").count == (isExpelled ? 0 : 3))
+      #expect(ben.fields("state").count == (isExpelled ? 1 : 0))
+      #expect(ben.seen.messages.joined().contains("secret") == !isExpelled)
+    }
+  }
+
   @Test("a client that gets events also gets its view, only when that has changed, and after a resume")
   func changedView() async throws {
     try await ClubHouse<DiscreetClub>.run { club in

@@ -96,6 +96,8 @@ final class ClubSession: RoomSubscriber {
   struct Seen {
     var messages: [String] = []
     var position: Int64 = 0
+    /// Whether the room has answered the opening. Until then a gateway passes no broadcast on.
+    var hasBegun = false
     /// Whether it has got the state or its missed events.
     var isLive = false
     var refusal: String?
@@ -122,7 +124,9 @@ final class ClubSession: RoomSubscriber {
     state.withLock { seen in
       for item in output.items where seen.refusal == nil {
         var texts: [[UInt8]?] = []
+        if item.opensSession { seen.hasBegun = true }
         switch item {
+        case .broadcast where !seen.hasBegun: break
         case .broadcast(let sequence, let full, let delta):
           (texts, seen.position) = ([dialect == .full ? full : delta], sequence.number)
         case .to(_, .change(let sequence, let text)): (texts, seen.position) = ([text], sequence.number)
@@ -182,12 +186,19 @@ struct ClubHouse<Rules: ClubRules> {
   func connect(_ name: String, _ dialect: Dialect = .delta, since: Int64? = nil, rehomedAt seen: Int64? = nil) async
     -> ClubSession
   {
+    let session = open(name, dialect, since: since, rehomedAt: seen)
+    await house.until { session.seen.isLive || !session.isOpen }
+    return session
+  }
+
+  func open(_ name: String, _ dialect: Dialect = .delta, since: Int64? = nil, rehomedAt seen: Int64? = nil)
+    -> ClubSession
+  {
     let session = ClubSession(name, dialect, numbers.next())
     let opening = SessionOpening(
       session: session.number, participant: ParticipantID(name), dialect: dialect,
       since: since.map(SequenceNumber.init), rehomedAt: seen.map(SequenceNumber.init))
     _ = registry.send(.open(opening), to: id, from: session)
-    await house.until { session.seen.isLive || !session.isOpen }
     return session
   }
 
@@ -196,12 +207,16 @@ struct ClubHouse<Rules: ClubRules> {
   /// - Returns: the refusal's message; empty if there is none.
   @discardableResult
   func send(_ command: Club.Command, by sender: String = "host") async throws -> String {
-    let operation = RoomCore.Operation(
-      id: OperationID(participant: ParticipantID(sender), value: "\(numbers.next())"), after: nil,
-      command: JSONCommand(bytes: Array(try JSONEncoder().encode(command))[...]))
+    let operation = try operation(command, by: sender)
     return if case .refused(let notice) = await registry.ask(RoomQuestion(operation), of: id) { notice.message } else {
       ""
     }
+  }
+
+  func operation(_ command: Club.Command, by sender: String) throws -> RoomCore.Operation<JSONCommand> {
+    RoomCore.Operation(
+      id: OperationID(participant: ParticipantID(sender), value: "\(numbers.next())"), after: nil,
+      command: JSONCommand(bytes: Array(try JSONEncoder().encode(command))[...]))
   }
 
   func apply(_ events: Club.Event...) async throws { #expect(try await send(.apply(events: events)) == "") }
