@@ -26,7 +26,11 @@ PUSH_KEYS = {
     "auth": "BTBZMqHH6r4Tts7J_aSIgg",
 }
 # Work that the server does after it has responded.
-QUEUES = ["outbox", "notices", "pushes", "webhook_deliveries WHERE ended_at IS NULL"]
+QUEUES = [
+    *("outbox", "notices", "pushes"),
+    "webhook_deliveries WHERE ended_at IS NULL",
+    "refunds WHERE send_at IS NOT NULL",
+]
 
 
 def code_of(link: Json) -> str:
