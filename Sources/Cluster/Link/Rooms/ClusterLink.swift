@@ -26,6 +26,8 @@ package final class ClusterLink: RoomLink {
       var attempts = 0
       /// Whether a lookup is scheduled. Then there is no owner.
       var isLooking = false
+      /// Counts the searches for an owner, so that a lookup that is left from an earlier one does not join the next.
+      var search = 0
 
       /// - Returns: the sessions that were open there.
       mutating func loseOwner() -> [SessionNumber] {
@@ -183,7 +185,7 @@ package final class ClusterLink: RoomLink {
     for route in routes.values(in: slots) {
       let (isLooking, owner) = route.state.withLock { ($0.isLooking, $0.owner) }
       if isLooking {
-        scheduler.run(after: .zero) { self.findOwner(route, isExtra: true) }
+        scheduler.run(after: .zero) { self.findOwner(route, in: nil) }
       } else if let owner, let node = routing.node(for: route.room), node !== owner.node {
         lose(owner)
       }
@@ -193,28 +195,29 @@ package final class ClusterLink: RoomLink {
   // MARK: - Finding owners
 
   private func findOwnerSoon(_ route: Route) {
-    let delay = route.state.withLock { state -> Duration? in
+    let next = route.state.withLock { state -> (delay: Duration, search: Int)? in
       guard state.owner == nil, !state.isLooking else { return nil }
       state.isLooking = true
-      return settings.delay(before: state.attempts)
+      state.search += 1
+      return (settings.delay(before: state.attempts), state.search)
     }
-    if let delay { scheduler.run(after: delay) { self.findOwner(route) } }
+    if let next { scheduler.run(after: next.delay) { self.findOwner(route, in: next.search) } }
   }
 
-  /// - Parameter isExtra: whether another lookup is scheduled anyway.
-  private func findOwner(_ route: Route, isExtra: Bool = false) {
+  /// - Parameter search: nil for an extra lookup, beside the one that is scheduled.
+  private func findOwner(_ route: Route, in search: Int?) {
     guard routes[route.room] === route else { return }
     let node = routing.node(for: route.room)
-    if node == nil, isExtra { return }
+    if node == nil, search == nil { return }
     let attempts = route.state.withLock { state -> Int? in
-      guard state.isLooking else { return nil }
+      guard state.isLooking, search == nil || search == state.search else { return nil }
       if node == nil { state.attempts += 1 }
       return state.attempts
     }
     guard let attempts else { return }
     if attempts > settings.maxAttempts { return giveUp(route, .unavailable) }
     guard let node else {
-      scheduler.run(after: settings.delay(before: attempts)) { self.findOwner(route) }
+      scheduler.run(after: settings.delay(before: attempts)) { self.findOwner(route, in: search) }
       return
     }
     // The next owner's output waits until all sessions have been told: a session that is still at the last owner must
