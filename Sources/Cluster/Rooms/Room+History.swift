@@ -98,13 +98,21 @@ extension Room {
   }
 
   private func history(for catchUp: CatchUp<Logic>) async throws -> [[UInt8]]? {
-    let rows =
-      catchUp.records == nil
-      ? try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head) : []
-    guard let rows else { return nil }
+    if let records = catchUp.records { return encodeHistory(for: catchUp) { records } }
+    guard let rows = try await environment.store.journal(of: id, after: catchUp.since, through: catchUp.head) else {
+      return nil
+    }
+    return try encodeHistory(for: catchUp) { try rows.flatMap { try JournalText.read($0.text, from: $0.first) } }
+  }
+
+  /// - Parameter readRecords: runs inside the step, because decoding an event can crash, too.
+  /// - Returns: nil if one of the missed events is not among the records.
+  private func encodeHistory(
+    for catchUp: CatchUp<Logic>, readRecords: () throws -> [Recorded<Logic.Event>]
+  ) rethrows -> [[UInt8]]? {
     steps.begin(catchUp.step, in: id)
     defer { steps.end() }
-    let records = try catchUp.records ?? rows.flatMap { try JournalText.read($0.text, from: $0.first) }
+    let records = try readRecords()
     let encoder = encoder(for: catchUp.participant, scope: catchUp.step.scope)
     var texts: [[UInt8]] = []
     var expected = catchUp.since.next
