@@ -24,7 +24,7 @@ package final class ClusterLink: RoomLink {
       var history: String?
       /// Lookups since a session was last connected.
       var attempts = 0
-      /// Whether a lookup is scheduled. Then there is no owner.
+      /// Whether a lookup is scheduled. Then there is no owner. Only the scheduler's jobs reset it, one at a time.
       var isLooking = false
       /// Counts the searches for an owner, so that a lookup that is left from an earlier one does not join the next.
       var search = 0
@@ -224,9 +224,7 @@ package final class ClusterLink: RoomLink {
     // not see a change of the next one before.
     route.heardOwner.withLock { number in
       let owner = OwnerConnection(number: number + 1, to: node, on: route, of: self)
-      let news = route.state.withLock { state -> RoomOutput.Item? in
-        // Another lookup has found the owner.
-        guard state.isLooking else { return nil }
+      let news = route.state.withLock { state -> RoomOutput.Item in
         state.isLooking = false
         if let known = state.history, let next = owner.history, known != next {
           state.history = nil
@@ -237,7 +235,6 @@ package final class ClusterLink: RoomLink {
         state.attempts += 1
         return .rehoming(owner.number)
       }
-      guard let news else { return }
       if case .rehoming = news { metrics.moves.increment() }
       number = owner.number
       route.subscriber.deliver(RoomOutput(epoch: .zero, items: [news]))
