@@ -7,33 +7,31 @@ import Testing
 
 @Suite("Looking for a room's owner")
 struct ClusterLinkTests {
-  @Test("Owners that come and go between two lookups do not shorten the timeout", arguments: [0, 1, 3])
+  @Test("An owner that comes and goes between two lookups starts no second chain of retries", arguments: [0, 1, 3])
   func timeout(briefOwners: Int) throws {
-    let (gateway, node) = (VirtualGateway(), SilentNode())
-    let link = ClusterLink(routing: gateway, scheduler: gateway)
+    let (gateway, scheduler, node) = (TestGateway(), ManualScheduler(), SilentNode())
+    let link = ClusterLink(routing: gateway, scheduler: scheduler)
     let opening = SessionOpening(session: SessionNumber(1), participant: nil, dialect: .delta, since: nil)
     _ = link.open(opening, in: try #require(RoomID("room")), from: gateway)
-    gateway.advance(to: .seconds(1))
+    scheduler.advance(to: .seconds(1))
     for _ in 0..<briefOwners {
       gateway.state.withLock { $0.owner = node }
       link.ownersChanged()
-      gateway.advance(to: .seconds(1))
+      scheduler.advance(to: .seconds(1))
       gateway.state.withLock { $0.owner = nil }
       link.lost(node)
     }
-    gateway.advance(to: .seconds(28))
+    scheduler.advance(to: .seconds(28))
     #expect(gateway.state.withLock { $0.endings } == [])
-    gateway.advance(to: .seconds(32))
+    scheduler.advance(to: .seconds(32))
     #expect(gateway.state.withLock { $0.endings } == [.unavailable])
   }
 }
 
-/// What surrounds a link, in virtual time.
-private final class VirtualGateway: RoomRouting, LinkScheduler, RoomSubscriber {
+/// Tells a link the room's owner, and records how the link ends its sessions.
+private final class TestGateway: RoomRouting, RoomSubscriber {
   struct State {
     var owner: SilentNode?
-    var now = Duration.zero
-    var timers: [(due: Duration, body: @Sendable () -> Void)] = []
     var endings: [RoomEnding] = []
   }
 
@@ -42,27 +40,8 @@ private final class VirtualGateway: RoomRouting, LinkScheduler, RoomSubscriber {
   func node(for room: RoomID) -> (any RoomNode)? { state.withLock { $0.owner } }
   func reportWrongOwner(of room: RoomID) {}
 
-  func run(after delay: Duration, _ body: @escaping @Sendable () -> Void) {
-    state.withLock { $0.timers.append(($0.now + delay, body)) }
-  }
-
   func deliver(_ output: RoomOutput) {
     for case .ended(let ending) in output.items { state.withLock { $0.endings.append(ending) } }
-  }
-
-  func advance(to time: Duration) {
-    while let body = takeTimer(dueBy: time) { body() }
-    state.withLock { $0.now = time }
-  }
-
-  private func takeTimer(dueBy time: Duration) -> (@Sendable () -> Void)? {
-    state.withLock { state in
-      guard let first = state.timers.enumerated().min(by: { $0.element.due < $1.element.due }),
-        first.element.due <= time
-      else { return nil }
-      state.now = first.element.due
-      return state.timers.remove(at: first.offset).body
-    }
   }
 }
 

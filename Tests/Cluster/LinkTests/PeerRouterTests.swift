@@ -8,10 +8,6 @@ import Testing
 
 @Suite("Frames from other processes")
 struct PeerRouterTests {
-  private struct StoppedScheduler: LinkScheduler {
-    func run(after delay: Duration, _ body: @escaping @Sendable () -> Void) {}
-  }
-
   @Test(
     "events from an unverified node are dropped, and subscriptions last as long as their connection",
     arguments: [true, false])
@@ -20,7 +16,7 @@ struct PeerRouterTests {
     let table = RoutingTable(me: own.node, local: nil) { .zero }
     let agent = ClusterAgent(
       own: own, seeds: [], incarnation: 1, seed: 1, table: table,
-      link: ClusterLink(routing: table, scheduler: StoppedScheduler()), rooms: nil, store: nil, witness: nil,
+      link: ClusterLink(routing: table, scheduler: ManualScheduler()), rooms: nil, store: nil, witness: nil,
       clock: { .zero }, logger: Logger(label: "test"))
     let exchange = NewsExchange()
     let received = Mutex<[[UInt8]]>([])
