@@ -44,7 +44,7 @@ public protocol RoomLogic: Sendable {
   /// Whether nothing can happen in the room any more. Such a room needs no timer, and is deleted later.
   static func hasEnded(_ state: State) -> Bool
 
-  /// Whether an event only records that its operation was accepted without a change.
+  /// Whether an event is only a record of its operation, so that whoever has not seen it still knows the present state.
   static func changesNothing(_ event: Event) -> Bool
 
   /// What the circuit breaker calls this kind of event.
@@ -134,15 +134,22 @@ extension RoomLogic {
 public struct Moment: Sendable, Equatable {
   public let now: Timestamp
   public let sequence: SequenceNumber
+  /// No event after this position has changed the state. Snapshots do not store it, so it is never before the snapshot
+  /// from which the room was loaded.
+  public let lastChange: SequenceNumber
   /// Nil while the host is connected, or if it is a program.
   public let hostAbsence: HostAbsence?
   /// Nil if the rules are called without a room.
   public let room: RoomID?
 
-  public init(now: Timestamp, sequence: SequenceNumber, hostAbsence: HostAbsence? = nil, room: RoomID? = nil) {
+  public init(
+    now: Timestamp, sequence: SequenceNumber, lastChange: SequenceNumber, hostAbsence: HostAbsence? = nil,
+    room: RoomID? = nil
+  ) {
     self.room = room
     self.now = now
     self.sequence = sequence
+    self.lastChange = lastChange
     self.hostAbsence = hostAbsence
   }
 }

@@ -16,6 +16,8 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   public private(set) var state: Logic.State
   /// The position of the last event.
   public private(set) var head: SequenceNumber
+  /// See `Moment.lastChange`.
+  private var lastChange: SequenceNumber
   /// The time of the last event. Later decisions are never earlier.
   public private(set) var clock: Timestamp
   /// The fingerprint of a command that is refused without asking the rules, because it has crashed them.
@@ -27,12 +29,14 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     public let state: Logic.State
     public let head: SequenceNumber
     public let clock: Timestamp
+    fileprivate let lastChange: SequenceNumber
   }
 
   public init(room: RoomID, windowCapacity: Int = DedupWindow.defaultCapacity) {
     self.room = room
     state = Logic.initialState(of: room)
     head = .zero
+    lastChange = .zero
     clock = Timestamp(millis: 0)
     window = DedupWindow(capacity: windowCapacity)
   }
@@ -100,7 +104,7 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   }
 
   private func moment(at now: Timestamp, hostAbsence: HostAbsence? = nil) -> Moment {
-    Moment(now: max(now, clock), sequence: head.next, hostAbsence: hostAbsence, room: room)
+    Moment(now: max(now, clock), sequence: head.next, lastChange: lastChange, hostAbsence: hostAbsence, room: room)
   }
 
   private func records(of events: [Logic.Event], because cause: Cause?, at moment: Moment) -> [Recorded<Logic.Event>] {
@@ -114,6 +118,7 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
     precondition(record.sequence == head.next, "room \(room) at \(head) was given the event \(record.sequence)")
     Logic.evolve(&state, applying: record)
     head = record.sequence
+    if !Logic.changesNothing(record.event) { lastChange = head }
     clock = max(clock, record.at)
     if let cause = record.cause { window.record(cause, at: record.sequence) }
   }
@@ -121,12 +126,13 @@ public struct RoomMachine<Logic: RoomLogic>: Sendable {
   /// The approximate size in memory.
   public var weightBytes: Int { Logic.weightBytes(of: state) + window.weightBytes }
 
-  public var checkpoint: Checkpoint { Checkpoint(state: state, head: head, clock: clock) }
+  public var checkpoint: Checkpoint { Checkpoint(state: state, head: head, clock: clock, lastChange: lastChange) }
 
   /// Undoes all events since the checkpoint.
   public mutating func rollBack(to checkpoint: Checkpoint) {
     state = checkpoint.state
     head = checkpoint.head
+    lastChange = checkpoint.lastChange
     clock = checkpoint.clock
     window.forget(after: head)
   }
@@ -201,6 +207,7 @@ extension RoomMachine {
         )
       }
     }
+    lastChange = head
   }
 }
 

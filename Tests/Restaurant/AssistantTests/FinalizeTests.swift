@@ -74,6 +74,19 @@ struct FinalizeTests {
     await harness.close()
   }
 
+  @Test("an operation that changes nothing, like a phone's join after a reconnect, needs no new summary")
+  func unchanged() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let session = try await harness.scene()
+    let order = try #require(
+      try await harness.assistant.session(AssistantHarness.tenant, session).state.order?.id)
+    let token = try await Self.token(harness, session)
+    _ = try await harness.orders.perform(
+      AssistantHarness.tenant, order, .unlock, by: try PhoneNumber("9876543210"), operation: "web-1")
+    #expect(try await harness.call(Self.tool, Self.with(token), in: session).status == "finalized")
+    await harness.close()
+  }
+
   @Test("an order that its owner has locked is finalized, or stays locked")
   func locked() async throws {
     let harness = try await AssistantHarness(.sqlite)

@@ -30,6 +30,43 @@ import Testing
     #expect(scene.order.total == rupees(140))
   }
 
+  @Test(
+    "finalizing is refused only if the order has changed since it was seen",
+    arguments: [
+      ([], nil), ([.joining(ben)], nil), ([.ready(false), .joining(ben)], nil), ([.adding("b")], .orderChanged),
+      ([.adding("b"), .joining(ben)], .orderChanged), ([.adding("b"), .undo], .orderChanged),
+    ] as [([OrderCommand], OrderRejection.Kind?)])
+  func finalizingWhatWasSeen(since: [OrderCommand], refusal: OrderRejection.Kind?) throws {
+    let scene = Scene(ana, ben)
+    try scene.play(.adding("a"), by: ana)
+    let seen = scene.machine.head
+    for command in since { try scene.play(command, by: ben) }
+    #expect(scene.refusal(.finalize(seen: scene.machine.head.next), by: ana) == .orderChanged)
+    #expect(scene.refusal(.finalize(seen: seen), by: ana) == refusal)
+  }
+
+  @Test("a client of dialect full, which is not sent `undone`, can finalize after an undo")
+  func finalizingAfterAnUndo() throws {
+    let scene = Scene(ana, ben)
+    try scene.play(.adding("a"), by: ana)
+    try scene.play(.adding("b"), by: ben)
+    let removal = scene.machine.head.next
+    #expect(try scene.play(.undo, by: ben) == [.itemRemoved(id: "b"), .undone(ben)])
+    #expect(scene.refusal(.finalize(seen: removal), by: ana) == nil)
+  }
+
+  @Test("a change that was not seen is remembered through a snapshot, and forgotten when it is rolled back")
+  func unseenChange() throws {
+    let scene = Scene(ana, ben)
+    try scene.play(.adding("a"), by: ana)
+    let seen = scene.machine.checkpoint
+    try scene.play(.adding("b"), by: ben)
+    scene.machine = try RoomMachine(room: scene.machine.room, snapshot: scene.machine.snapshot())
+    #expect(scene.refusal(.finalize(seen: seen.head), by: ana) == .orderChanged)
+    scene.machine.rollBack(to: seen)
+    #expect(scene.refusal(.finalize(seen: seen.head), by: ana) == nil)
+  }
+
   @Test func finalizingFreezesTheShares() throws {
     let scene = Scene(ana, ben)
     #expect(scene.refusal(.finalize(), by: ana) == .emptyOrder)

@@ -46,10 +46,7 @@ extension Tool {
     case .valid(let sequence):
       // A retry after a lost answer.
       if view.state.status == .finalized { return try await call.finalized(view) }
-      guard view.sequence == sequence else {
-        return ToolOutcome(try await call.summary(of: view, for: diner, because: .changed))
-      }
-      return try await call.finalize(view, as: diner)
+      return try await call.finalize(view, confirmedAt: sequence, as: diner)
     }
   }
 }
@@ -69,12 +66,16 @@ extension ToolCall {
     return ConfirmationTokens.Subject(tenant: tenant, session: session, customer: customer, order: view.order.id)
   }
 
-  /// - Parameter seen: the state that the customer has confirmed.
-  fileprivate func finalize(_ seen: CollaborativeOrderView, as diner: Diner) async throws -> ToolOutcome {
+  /// - Parameter sequence: the position of the summary that the customer has confirmed. Only the room knows whether later
+  ///   events have changed the order.
+  fileprivate func finalize(
+    _ current: CollaborativeOrderView, confirmedAt sequence: SequenceNumber, as diner: Diner
+  ) async throws -> ToolOutcome {
     let kitchenOrders = text("orders").flatMap { KitchenOrders(typed: $0) } ?? .group
-    _ = try await holdTime(of: seen, diner)
+    try requireFinalizable(current, by: diner)
+    _ = try await holdTime(of: current, diner)
     do {
-      return try await finalized(try await perform(.finalize(kitchenOrders, seen: seen.sequence), as: diner))
+      return try await finalized(try await perform(.finalize(kitchenOrders, seen: sequence), as: diner))
     } catch let notice as RefusalNotice where notice.code == OrderRejection.Kind.orderChanged.rawValue {
       return ToolOutcome(try await summary(of: try await view(of: diner), for: diner, because: .changed))
     }

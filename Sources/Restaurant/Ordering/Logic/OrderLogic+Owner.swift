@@ -5,7 +5,7 @@ extension Decision {
   /// Also fixes the shares.
   func finalize(as kitchenOrders: KitchenOrders, seen: SequenceNumber?) throws(OrderRejection) -> [OrderEvent] {
     try requireOwner(to: "finalize the order")
-    guard seen.map({ $0.next == moment.sequence }) ?? true else {
+    guard seen.map({ moment.lastChange <= $0 && $0 < moment.sequence }) ?? true else {
       throw OrderRejection(.orderChanged, "the order has changed since it was seen")
     }
     guard !order.items.isEmpty else { throw OrderRejection(.emptyOrder, "an order without items cannot be finalized") }

@@ -73,7 +73,13 @@ public enum OrderLogic: RoomLogic {
     }
   }
 
-  public static func changesNothing(_ event: OrderEvent) -> Bool { if case .unchanged = event { true } else { false } }
+  public static func changesNothing(_ event: OrderEvent) -> Bool {
+    switch event {
+    // `undone` only explains the change before it.
+    case .unchanged, .undone: true
+    default: false
+    }
+  }
 
   public static func includes(_ participant: ParticipantID, in state: OrderRoom) -> Bool {
     state.order?.participantIndex(of: participant) != nil
