@@ -506,6 +506,8 @@ export type FinalizeRequest = {
   "phone": Phone;
   /** One order for all, or one for each participant who pays. */
   "orders"?: "group" | "individual" | "";
+  /** The `seq` of the order that the host has confirmed. If it has changed since, the error is `order_changed`. */
+  "seen"?: number;
 };
 
 /** Each participant's present share. */

@@ -233,6 +233,9 @@ schemas:
         enum: [group, individual, '', null]
         default: group
         description: One order for all, or one for each participant who pays.
+      seen?:
+        type: integer | null
+        description: The `seq` of the order that the host has confirmed. If it has changed since, the error is `order_changed`.
     examples: [{phone: '9876543210', orders: individual}]
 
   SplitPreview:
