@@ -1,4 +1,5 @@
 import Link
+import Ordering
 import RecordTypes
 import RoomCore
 
@@ -26,9 +27,19 @@ struct ConfirmationTokens: Sendable {
   init(secret: String) { signer = Signer(secret: secret, purpose: "confirmation") }
 
   /// `<position>.<end in milliseconds>.<signature>`
-  func make(for subject: Subject, at sequence: SequenceNumber, now: Timestamp) -> String {
+  ///
+  /// For individual orders the end has a leading zero, which processes of 0.5.0 ignore. It needs no signature, because
+  /// the caller may choose `orders` anyway.
+  func make(for subject: Subject, at sequence: SequenceNumber, placing orders: KitchenOrders, now: Timestamp) -> String
+  {
     let end = now.advanced(by: Self.lifetime).millis
-    return "\(sequence.number).\(end).\(signer.signature(of: fields(of: subject, sequence.number, end)))"
+    let signature = signer.signature(of: fields(of: subject, sequence.number, end))
+    return "\(sequence.number).\(orders == .individual ? "0" : "")\(end).\(signature)"
+  }
+
+  /// Which orders the token's summary was for.
+  static func orders(of token: String) -> KitchenOrders {
+    token.split(separator: ".").dropFirst().first?.first == "0" ? .individual : .group
   }
 
   func read(_ token: String, for subject: Subject, now: Timestamp) -> Reading {

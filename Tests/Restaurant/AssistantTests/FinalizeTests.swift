@@ -87,6 +87,29 @@ struct FinalizeTests {
     await harness.close()
   }
 
+  @Test(
+    "the orders that the summary was asked for are placed, unless the confirmation names others",
+    arguments: [
+      (nil, nil, .group), (.individual, nil, .individual), (nil, .individual, .individual),
+      (.individual, .group, .group),
+    ] as [(KitchenOrders?, KitchenOrders?, KitchenOrders)])
+  func kitchenOrders(asked: KitchenOrders?, confirmed: KitchenOrders?, placed: KitchenOrders) async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let session = try await harness.scene()
+    let order = try #require(
+      try await harness.assistant.session(AssistantHarness.tenant, session).state.order?.id)
+    let first = try await harness.call(Self.tool, asked.map { #"{"orders":"\#($0.rawValue)"}"# } ?? "{}", in: session)
+    try await harness.call("add_item", #"{"dishName":"Chicken Biryani"}"#, in: session)
+    let changed = try await harness.call(Self.tool, first.confirmation, in: session)
+    #expect(changed.status == "changed")
+    #expect(changed.message.contains("an order of its own") == (asked == .individual))
+    let token = try #require(changed["confirmationToken"]?.text)
+    let arguments = confirmed.map { #"{"confirmationToken":"\#(token)","orders":"\#($0.rawValue)"}"# }
+    #expect(try await harness.call(Self.tool, arguments ?? Self.with(token), in: session).status == "finalized")
+    #expect(try await harness.orders.view(AssistantHarness.tenant, order).state.kitchenOrders == placed)
+    await harness.close()
+  }
+
   @Test("an order that its owner has locked is finalized, or stays locked")
   func locked() async throws {
     let harness = try await AssistantHarness(.sqlite)

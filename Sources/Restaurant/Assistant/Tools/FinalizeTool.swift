@@ -57,6 +57,12 @@ extension ToolCall {
     case asked, changed, expired
   }
 
+  /// A confirmation need not repeat what the summary was asked for.
+  private var kitchenOrders: KitchenOrders {
+    text("orders").flatMap { KitchenOrders(typed: $0) } ?? text("confirmationToken").map(ConfirmationTokens.orders)
+      ?? .group
+  }
+
   fileprivate func subject(_ view: CollaborativeOrderView, _ diner: Diner) -> ConfirmationTokens.Subject {
     let customer =
       switch diner {
@@ -71,7 +77,6 @@ extension ToolCall {
   fileprivate func finalize(
     _ current: CollaborativeOrderView, confirmedAt sequence: SequenceNumber, as diner: Diner
   ) async throws -> ToolOutcome {
-    let kitchenOrders = text("orders").flatMap { KitchenOrders(typed: $0) } ?? .group
     try requireFinalizable(current, by: diner)
     _ = try await holdTime(of: current, diner)
     do {
@@ -119,6 +124,9 @@ extension ToolCall {
       parts.append(shown.spoken(try await localTimes(), expected: expected, stored: stored))
     }
     if !order.isOfOneGuest { parts.append(order.spoken(shares)) }
+    if !order.isOfOneGuest, kitchenOrders == .individual {
+      parts.append("Each share is placed as an order of its own.")
+    }
     let summary = parts.joined(separator: " ")
     let (status, message) =
       switch occasion {
@@ -126,7 +134,8 @@ extension ToolCall {
       case .changed: ("changed", "The order has changed meanwhile. \(summary) Shall I finalize it like this?")
       case .expired: ("confirmation_expired", "That took a while. \(summary) Shall I finalize the order?")
       }
-    let token = services.confirmations.make(for: subject(view, diner), at: view.sequence ?? .zero, now: services.now())
+    let token = services.confirmations.make(
+      for: subject(view, diner), at: view.sequence ?? .zero, placing: kitchenOrders, now: services.now())
     return ToolResult(isSuccess: occasion == .asked, status: status, message: message) { writer in
       writer.field("confirmationToken", token)
       writer.field("summary", summary)
