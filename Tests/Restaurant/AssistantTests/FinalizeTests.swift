@@ -110,6 +110,18 @@ struct FinalizeTests {
     await harness.close()
   }
 
+  @Test("an address that is captured during a circle's order comes with the advice how to deliver there")
+  func capturedAddress() async throws {
+    let harness = try await AssistantHarness(.sqlite)
+    let session = try await harness.scene()
+    let capture = #"{"name":"Asha","phone":"9876543210","deliveryAddress":{"street":"77 New St","pincode":"560001"}}"#
+    #expect(try await harness.call("capture_customer_info", capture, in: session).message.contains("set_fulfilment"))
+    #expect(try await harness.call(Self.tool, Self.with(try await Self.token(harness, session)), in: session).isDone)
+    #expect(
+      try await harness.call("capture_customer_info", capture, in: session).message == "Customer info saved: Asha")
+    await harness.close()
+  }
+
   @Test("an order that its owner has locked is finalized, or stays locked")
   func locked() async throws {
     let harness = try await AssistantHarness(.sqlite)

@@ -52,6 +52,8 @@ extension Tool {
         ? "If you have called set_dietary_note, call it again, and tell the staff." : nil, orderAdvice,
       stored?.capture.hasRenamed == true
         ? "This number was saved under another name: read it back before you go on." : nil,
+      address != nil && call.hasRunningCircleOrder(of: phone)
+        ? "To deliver the current order to this address, call set_fulfilment." : nil,
     ].compactMap(\.self).joined(separator: " ")
     var outcome = ToolOutcome(
       .done("saved", "Customer info saved: \(noted.name ?? name)" + (advice.isEmpty ? "" : ". \(advice)")) { writer in
@@ -112,6 +114,12 @@ extension ToolCall {
         ? nil
         : "The dishes that reorder had added were the other number's, and are removed. Ask again for the order's type."
     )
+  }
+
+  /// Such an order keeps the address that it has, whatever is stored for the customer.
+  fileprivate func hasRunningCircleOrder(of phone: PhoneNumber) -> Bool {
+    seat == nil && state.customer?.phone == phone
+      && state.order.flatMap { OrderStatus(rawValue: $0.status) }?.isTerminal == false
   }
 
   /// Gives the conversation's order of guests its contact. That order is not a customer's, so it stays with the
