@@ -114,11 +114,19 @@ struct FinalizeTests {
   func capturedAddress() async throws {
     let harness = try await AssistantHarness(.sqlite)
     let session = try await harness.scene()
-    let capture = #"{"name":"Asha","phone":"9876543210","deliveryAddress":{"street":"77 New St","pincode":"560001"}}"#
-    #expect(try await harness.call("capture_customer_info", capture, in: session).message.contains("set_fulfilment"))
-    #expect(try await harness.call(Self.tool, Self.with(try await Self.token(harness, session)), in: session).isDone)
-    #expect(
-      try await harness.call("capture_customer_info", capture, in: session).message == "Customer info saved: Asha")
+    try await harness.offerDelivery()
+    let earlier = #"{"orderType":"delivery","deliveryAddress":{"street":"12 MG Road","pincode":"560001"}}"#
+    #expect(try await harness.call("set_fulfilment", earlier, in: session).isDone)
+    let address = #""deliveryAddress":{"street":"77 New St","pincode":"560001"}"#
+    let capture = #"{"name":"Asha","phone":"9876543210",\#(address)}"#
+    let captured = try await harness.call("capture_customer_info", capture, in: session)
+    #expect(captured.message.contains("call set_fulfilment with this deliveryAddress"))
+    #expect(try await harness.call("set_fulfilment", "{\(address)}", in: session).isDone)
+    let asked = try await harness.call(Self.tool, in: session)
+    #expect(asked.message.contains("delivery to 77 New St"))
+    #expect(try await harness.call(Self.tool, asked.confirmation, in: session).isDone)
+    let later = try await harness.call("capture_customer_info", capture, in: session)
+    #expect(later.message == "Customer info saved: Asha")
     await harness.close()
   }
 

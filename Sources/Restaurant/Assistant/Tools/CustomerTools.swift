@@ -53,7 +53,7 @@ extension Tool {
       stored?.capture.hasRenamed == true
         ? "This number was saved under another name: read it back before you go on." : nil,
       address != nil && call.hasRunningCircleOrder(of: phone)
-        ? "To deliver the current order to this address, call set_fulfilment." : nil,
+        ? "To deliver the current order there, call set_fulfilment with this deliveryAddress." : nil,
     ].compactMap(\.self).joined(separator: " ")
     var outcome = ToolOutcome(
       .done("saved", "Customer info saved: \(noted.name ?? name)" + (advice.isEmpty ? "" : ". \(advice)")) { writer in
@@ -116,7 +116,7 @@ extension ToolCall {
     )
   }
 
-  /// Such an order keeps the address that it has, whatever is stored for the customer.
+  /// Once such an order has an address of its own, the one that is stored for the customer does not change it.
   fileprivate func hasRunningCircleOrder(of phone: PhoneNumber) -> Bool {
     seat == nil && state.customer?.phone == phone
       && state.order.flatMap { OrderStatus(rawValue: $0.status) }?.isTerminal == false

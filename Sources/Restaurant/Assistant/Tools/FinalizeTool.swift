@@ -22,7 +22,8 @@ extension Tool {
         "The token of the summary that the customer has agreed to; leave it out to get a summary"),
       Parameter(
         "orders", .word(KitchenOrders.allCases.map(\.rawValue)),
-        "group, if left out: one order for all; individual: one for each participant over their share"),
+        "group: one order for all; individual: one for each participant over their share. If left out: as in the summary, "
+          + "and at first group"),
       ToolCall.orderID, ToolCall.customerPhone,
     ],
     answers: [
