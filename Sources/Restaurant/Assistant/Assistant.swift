@@ -327,7 +327,7 @@ package struct Assistant: Sendable {
   /// A host on the telephone is there, also while they only ask about the menu. If the room cannot be told, the call's
   /// result is still right, and the next call tries again.
   private func notePresence(in order: OrderState.OrderNote?) async {
-    guard services.guest == nil, let order, OrderStatus(rawValue: order.status)?.isTerminal == false,
+    guard services.guest == nil, let order, order.isRunning,
       let room = CollaborativeOrderRecord.room(ofOrder: order.id)
     else { return }
     do {

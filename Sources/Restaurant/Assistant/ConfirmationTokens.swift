@@ -19,6 +19,23 @@ struct ConfirmationTokens: Sendable {
     case forged
   }
 
+  /// A parsed token, whose signature is not verified yet.
+  private struct Parts {
+    let sequence: Int64
+    let end: Int64
+    let orders: KitchenOrders
+    let signature: Substring
+
+    init?(_ token: String) {
+      let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+      guard parts.count == 3, let sequence = Int64(parts[0]), let end = Int64(parts[1]) else { return nil }
+      self.sequence = sequence
+      self.end = end
+      orders = parts[1].hasPrefix("0") ? .individual : .group
+      signature = parts[2]
+    }
+  }
+
   /// Long enough to hear a summary and decide.
   static let lifetime = Duration.seconds(5 * 60)
 
@@ -38,16 +55,13 @@ struct ConfirmationTokens: Sendable {
   }
 
   /// Which orders the token's summary was for.
-  static func orders(of token: String) -> KitchenOrders {
-    token.split(separator: ".").dropFirst().first?.first == "0" ? .individual : .group
-  }
+  static func orders(of token: String) -> KitchenOrders { Parts(token)?.orders ?? .group }
 
   func read(_ token: String, for subject: Subject, now: Timestamp) -> Reading {
-    let parts = token.split(separator: ".", omittingEmptySubsequences: false)
-    guard parts.count == 3, let sequence = Int64(parts[0]), let end = Int64(parts[1]),
-      signer.hasSigned(fields(of: subject, sequence, end), as: parts[2])
+    guard let parts = Parts(token),
+      signer.hasSigned(fields(of: subject, parts.sequence, parts.end), as: parts.signature)
     else { return .forged }
-    return now.millis < end ? .valid(SequenceNumber(sequence)) : .expired
+    return now.millis < parts.end ? .valid(SequenceNumber(parts.sequence)) : .expired
   }
 
   private func fields(of subject: Subject, _ sequence: Int64, _ end: Int64) -> [String] {

@@ -28,6 +28,8 @@ package struct OrderState: Sendable, Equatable {
     /// The customer's participant id in the order.
     package var participant: ParticipantID
     package var status: String
+
+    var isRunning: Bool { OrderStatus(rawValue: status)?.isTerminal == false }
   }
 
   package enum Change: Sendable, Equatable {

@@ -118,8 +118,7 @@ extension ToolCall {
 
   /// Once such an order has an address of its own, the one that is stored for the customer does not change it.
   fileprivate func hasRunningCircleOrder(of phone: PhoneNumber) -> Bool {
-    seat == nil && state.customer?.phone == phone
-      && state.order.flatMap { OrderStatus(rawValue: $0.status) }?.isTerminal == false
+    seat == nil && state.customer?.phone == phone && state.order?.isRunning == true
   }
 
   /// Gives the conversation's order of guests its contact. That order is not a customer's, so it stays with the
