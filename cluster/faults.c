@@ -9,6 +9,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <semaphore.h>
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -125,10 +126,15 @@ int fdatasync(int descriptor) {
 
 static int is_time_of_day(clockid_t clock) { return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE; }
 
+// An offset of more than a year is ignored.
+static int64_t offset_millis(void) {
+  int64_t millis = faults->clock_offset_millis, year = INT64_C(31536000000);
+  return millis < -year || millis > year ? 0 : millis;
+}
+
 // Adds the offset to a time in nanoseconds since 1970, and counts the call.
 static int64_t shift(int64_t nanos) {
-  int64_t millis = faults->clock_offset_millis, year = INT64_C(31536000000);
-  if (millis < -year || millis > year) return nanos;
+  int64_t millis = offset_millis();
   if (millis != 0) faults->shifted++;
   return nanos + millis * 1000000;
 }
@@ -153,4 +159,15 @@ int gettimeofday(struct timeval *time, void *zone) {
     time->tv_usec = nanos % 1000000000 / 1000;
   }
   return result;
+}
+
+// The caller has computed the deadline from the shifted clock, but the kernel compares it with the real one. Without this, a
+// clock that is behind would end each timed wait of Dispatch at once, and the threads that wait would spin.
+int sem_timedwait(sem_t *semaphore, const struct timespec *deadline) {
+  NEXT(sem_timedwait);
+  int64_t millis = offset_millis();
+  if (millis == 0) return next(semaphore, deadline);
+  int64_t nanos = deadline->tv_sec * INT64_C(1000000000) + deadline->tv_nsec - millis * 1000000;
+  struct timespec real = {nanos / 1000000000, nanos % 1000000000};
+  return next(semaphore, &real);
 }
