@@ -36,7 +36,9 @@ extension Room {
         turn.timerWasDue = true
         apply(machine.decideTimer(context: context, now: turn.now), to: &machine, in: &turn)
       case .passivate: turn.mayPassivate = true
-      case .presence: tellPresence(on: machine, in: &turn)
+      case .presence:
+        repeatSettingsAfterMove(in: &turn)
+        tellPresence(on: machine, in: &turn)
       case .settings: tellSettings(in: &turn)
       case .wake: break
       case .stop(let isMove):
@@ -217,6 +219,14 @@ extension Room {
   private func tellSettings(in turn: inout Turn<Logic>) {
     guard sessions.hasSessions(in: .delta), let text = environment.encoder.settingsChange(now: turn.now) else { return }
     turn.sayToEveryone(.transient(text), among: sessions.subscribers)
+  }
+
+  /// Sessions from another owner have missed a change of settings that happened while the room had no owner.
+  private func repeatSettingsAfterMove(in turn: inout Turn<Logic>) {
+    guard sessions.hasUnannouncedSessions, let tenant = turn.tenant, environment.contexts.hasRecentChange(tenant) else {
+      return
+    }
+    tellSettings(in: &turn)
   }
 
   private struct Sender {

@@ -256,3 +256,16 @@ Deno.test("after a failed connection the key for load balancers is left out", as
   room.close();
   equal(keys, ["test", null]);
 });
+
+Deno.test("the event menu follows a reconnect, because a change of the menu may have been missed", async () => {
+  await using server = await Server.start();
+  const room = new Room(server.url("menu"), { participant: { id: "asha", name: "Asha" }, storage: null });
+  let count = 0;
+  room.on("menu", () => count += 1);
+  await room.join({ tenantId: "test", circleId: "test" });
+  equal(count, 0);
+  await server.restart();
+  await room.do("ready", { ready: true });
+  equal(count, 1);
+  room.close();
+});

@@ -70,6 +70,7 @@ export class Room {
   #leave = () => this.#save();
   /** Whether the server has sent its position on this connection. */
   #isIn = false;
+  #wasOffline = false;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #saving;
   /** By the server's clock. @type {HostAway | undefined} */
@@ -118,6 +119,9 @@ export class Room {
         this.#sender.disconnected(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
+        // The server does not replay `menu_changed`.
+        if (status === "online" && this.#wasOffline) this.#emit("menu", {});
+        this.#wasOffline = status === "offline";
       },
     }, options.WebSocket);
     this.#sender = new Sender(this.#outbox, this.#connection, {

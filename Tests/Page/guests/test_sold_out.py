@@ -2,6 +2,7 @@
 
 from playwright.sync_api import expect
 
+from blackbox import start_cluster
 from conftest import check, meet, more, press
 
 OPERATOR = "o" * 32
@@ -50,6 +51,21 @@ def test_what_is_sold_out_is_marked_and_must_be_changed_or_removed(server, perso
     press(asha.page, "Remove what is not available")
     press(asha.page, "Place order")
     expect(ravi.page.locator("order-receipt")).to_contain_text("₹200")
+
+
+def test_a_dish_that_sells_out_during_a_failover_is_marked(serve, person, tmp_path):
+    node, gateway = start_cluster(
+        serve, "--store", f"sqlite:{tmp_path}/cluster.sqlite", "--admin-token", OPERATOR, nodes=1
+    )
+    gateway.wait_until_ready()
+    put_menu(gateway, token=OPERATOR)
+    asha = person("Asha")
+    asha.begin(gateway, "Dal")
+    asha.wait_for_dish("Dal")
+    node.kill()
+    put_menu(gateway, dal=False, token=OPERATOR)
+    node.start()
+    expect(asha.page.locator(".bar")).to_contain_text("Just sold out: Dal")
 
 
 def test_the_receipt_names_what_the_deadline_has_left_out(server, person):

@@ -15,12 +15,16 @@ package final class MenuCache: Sendable {
     var context: TenantContext
     var schedule: Schedule
     var versions: MenuService.Versions
+    /// When the menu or the settings were last stored.
+    var updatedAt: Timestamp?
     /// The number of refreshes since a room has used it.
     var idleLooks = 0
   }
 
   private static let lookInterval = Duration.milliseconds(500)
   private static let mostIdleLooks = 1200
+  /// Longer than a failover. Clients load the menu when they hear of a change, so older changes are not repeated.
+  private static let recentChangeWindow = Duration.seconds(60)
 
   private let directory: Directory
   private let base: TenantContext
@@ -65,6 +69,7 @@ package final class MenuCache: Sendable {
         entries[tenant] = Entry(
           context: context, schedule: schedule,
           versions: MenuService.Versions(menu: stored?.version ?? 0, settings: known?.version ?? 0),
+          updatedAt: [stored?.updatedAt, known?.updatedAt].compactMap(\.self).max(),
           idleLooks: entries[tenant]?.idleLooks ?? 0)
       }
     } catch {
@@ -113,8 +118,16 @@ package final class MenuCache: Sendable {
     }
   }
 
+  /// Judges by the stored times, because this node may have loaded the tenant only after the change.
+  package func hasRecentChange(_ tenant: TenantID) -> Bool {
+    guard let entry = entries.withLock({ $0[tenant] }) else { return false }
+    let start = directory.now().advanced(by: .zero - Self.recentChangeWindow)
+    return entry.updatedAt.map { $0 >= start } == true || entry.schedule.closure(at: start) != entry.context.closure
+  }
+
   package var contexts: TenantContexts<TenantContext> {
-    TenantContexts(known: { self.context(of: $0) }, fetch: { await self.fetch($0) })
+    TenantContexts(
+      known: { self.context(of: $0) }, fetch: { await self.fetch($0) }, hasRecentChange: { self.hasRecentChange($0) })
   }
 }
 

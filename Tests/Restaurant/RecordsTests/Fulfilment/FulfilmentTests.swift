@@ -116,6 +116,26 @@ struct FulfilmentTests {
     await scene.node.stop()
   }
 
+  @Test("a new menu, a pause and its end each count as a recent change for a minute", arguments: Engine.allCases)
+  func recentChange(engine: Engine) async throws {
+    let scene = try await Scene(engine)
+    let cache = scene.node.menuCache
+    func expectRecentChange(at time: String, butNotAt later: String) async {
+      await scene.go(to: time)
+      #expect(cache.hasRecentChange("t"), "\(time)")
+      await scene.go(to: later)
+      #expect(!cache.hasRecentChange("t"), "\(later)")
+    }
+    await cache.fetch("t")
+    await expectRecentChange(at: "18:11", butNotAt: "18:12")
+    _ = try await scene.directory.menus.putCharges("t", .init(delivery: .init(amount: 30)))
+    await expectRecentChange(at: "18:13", butNotAt: "18:14")
+    _ = try await scene.directory.fulfilment.pauseOrders(of: "t", minutes: 20)
+    await expectRecentChange(at: "18:15", butNotAt: "18:16")
+    await expectRecentChange(at: "18:34", butNotAt: "18:36")
+    await scene.node.stop()
+  }
+
   @Test("a pause reaches rooms and ends by itself, while tables go on ordering", arguments: Engine.allCases)
   func pause(engine: Engine) async throws {
     let scene = try await Scene(engine)
