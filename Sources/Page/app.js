@@ -52,8 +52,14 @@ const isKnown = () =>
     document.cookie.includes("stonepot-known=")
   );
 
+/** @type {Promise<typeof import("./order/begin.js")> | undefined} */
+let beginModule;
+/** Imports it once: while the next page loads, another `import()` may not finish, and its tap would be lost. */
+const loadBegin = () => beginModule ??= import("./order/begin.js");
+
 if (room || code && !isOwn) loadOrder();
-else addEventListener("pointerdown", loadOrder, { once: true });
+// Errors are shown when the files are needed.
+else addEventListener("pointerdown", () => Promise.allSettled([loadBegin(), loadOrder()]), { once: true });
 
 // A restaurant's own words/en.js may lack texts.
 Object.assign(words, { ...english, ...words });
@@ -89,7 +95,7 @@ let orderPage;
 const bar = make("section.now", { "aria-label": words.now });
 
 /** @param {import("./order/begin.js").Wish} wish @param {string} [order] A running order. */
-const begin = async (wish, order) => (await pending(import("./order/begin.js"))).begin(restaurant, wish, order);
+const begin = async (wish, order) => (await pending(loadBegin())).begin(restaurant, wish, order);
 
 // The page may come from the browser's cache, and an order may have started since.
 addEventListener(

@@ -38,8 +38,12 @@ function hold(control, main) {
   });
   changes.observe(document.body, { subtree: true, childList: true, attributes: true });
 
+  main.classList.add("pressed");
   const listeners = new AbortController();
   const release = () => {
+    // A timeout of an earlier press must not release a later one.
+    if (listeners.signal.aborted) return;
+    main.classList.remove("pressed");
     listeners.abort();
     changes.disconnect();
     if (!offset) return;

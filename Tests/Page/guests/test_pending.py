@@ -34,3 +34,25 @@ def test_a_pressed_button_stays_in_place_while_a_round_appears_above_it(serve, p
     asha.page.mouse.up()
     asha.wait_for_dish("Samosa")
     expect(asha.page.locator("main")).to_have_css("margin-top", "0px")
+
+
+def test_a_tap_in_the_last_moment_before_the_order_opens_is_not_lost(server, person):
+    asha = person("Asha")
+    asha.open(server.url)
+    last = asha.page.get_by_role("button", name="Add Dal Makhani")
+    last.evaluate("(button) => addEventListener('pagehide', () => button.click())")
+    asha.add("Samosa")
+    asha.introduce()
+    asha.wait_for_dish("Samosa")
+    asha.wait_for_dish("Dal Makhani")
+
+
+def test_a_tap_is_not_lost_when_the_bar_covers_the_pressed_button(server, person):
+    asha = person("Asha")
+    asha.begin(server, "Samosa")
+    asha.page.get_by_role("button", name="Add Dal Makhani").hover()
+    asha.page.mouse.down()
+    # The bar appears with the first dish, and grows with a hint.
+    asha.page.locator(".bar").evaluate("(bar) => bar.style.top = '0'")
+    asha.page.mouse.up()
+    asha.wait_for_dish("Dal Makhani")
