@@ -167,7 +167,8 @@ int sem_timedwait(sem_t *semaphore, const struct timespec *deadline) {
   NEXT(sem_timedwait);
   int64_t millis = offset_millis();
   if (millis == 0) return next(semaphore, deadline);
-  int64_t nanos = deadline->tv_sec * INT64_C(1000000000) + deadline->tv_nsec - millis * 1000000;
-  struct timespec real = {nanos / 1000000000, nanos % 1000000000};
+  // One second is borrowed, so that the nanoseconds are not negative.
+  int64_t nanos = 1000000000 + deadline->tv_nsec - millis % 1000 * 1000000;
+  struct timespec real = {deadline->tv_sec - millis / 1000 - 1 + nanos / 1000000000, nanos % 1000000000};
   return next(semaphore, &real);
 }
