@@ -53,6 +53,10 @@ function hold(control, main) {
   };
   const options = { capture: true, passive: true, signal: listeners.signal };
   for (const type of ["click", "pointercancel", "contextmenu", "wheel"]) addEventListener(type, release, options);
-  addEventListener("pointerup", () => setTimeout(release, clickTimeout), options);
+  addEventListener("pointerup", ({ pointerType }) => {
+    // Only the click of a touch can still hit another element.
+    if (pointerType === "mouse" || !control.isConnected) main.classList.remove("pressed");
+    setTimeout(release, clickTimeout);
+  }, options);
   return release;
 }
