@@ -260,12 +260,26 @@ Deno.test("after a failed connection the key for load balancers is left out", as
 Deno.test("the event menu follows a reconnect, because a change of the menu may have been missed", async () => {
   await using server = await Server.start();
   const room = new Room(server.url("menu"), { participant: { id: "asha", name: "Asha" }, storage: null });
-  let count = 0;
-  room.on("menu", () => count += 1);
+  /** @type {object[]} */
+  const events = [];
+  room.on("menu", (event) => events.push(event));
   await room.join({ tenantId: "test", circleId: "test" });
-  equal(count, 0);
+  equal(events, []);
   await server.restart();
   await room.do("ready", { ready: true });
-  equal(count, 1);
+  equal(events, [{ isReconnect: true }]);
+  room.close();
+});
+
+Deno.test("the event menu also follows the first connection if the client has started offline", async () => {
+  await using server = await Server.start();
+  let attempts = 0;
+  const token = () => ++attempts === 1 ? Promise.reject(new Error("offline")) : Promise.resolve(undefined);
+  const room = new Room(server.url("menu"), { participant: { id: "asha", name: "Asha" }, storage: null, token });
+  /** @type {object[]} */
+  const events = [];
+  room.on("menu", (event) => events.push(event));
+  await room.join({ tenantId: "test", circleId: "test" });
+  equal(events, [{ isReconnect: true }]);
   room.close();
 });

@@ -207,8 +207,8 @@ export interface RoomEvents {
   refused: { operation: Operation; error: RoomError };
   /** Somebody has begun to speak, is still speaking, or has stopped. */
   speaking: { participantId: string; speaking: boolean };
-  /** The restaurant's menu has changed, or may have changed while the client was offline. */
-  menu: Record<never, never>;
+  /** The restaurant's menu has changed. With `isReconnect`, it may have changed while the client was offline. */
+  menu: { isReconnect?: true };
   /** `progress` has changed. */
   progress: { progress: Progress | null | undefined };
 }

@@ -70,7 +70,7 @@ export class Room {
   #leave = () => this.#save();
   /** Whether the server has sent its position on this connection. */
   #isIn = false;
-  #wasOffline = false;
+  #connectAttempts = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #saving;
   /** By the server's clock. @type {HostAway | undefined} */
@@ -110,8 +110,11 @@ export class Room {
     this.#recall();
     globalThis.addEventListener?.("pagehide", this.#leave);
     this.#connection = new Connection({
-      door: () =>
-        connectionTarget(this.#url, options.token, this.#known && !hasEnded(this.#known) ? this.#position : undefined),
+      door: () => {
+        this.#connectAttempts += 1;
+        const position = this.#known && !hasEnded(this.#known) ? this.#position : undefined;
+        return connectionTarget(this.#url, options.token, position);
+      },
       message: (message) => this.#hear(message),
       status: (status, refusal) => {
         if (status !== "online") this.#isIn = false;
@@ -119,9 +122,6 @@ export class Room {
         this.#sender.disconnected(refusal);
         if (this.#isFollowing) this.#followAgain();
         this.#emit("status", { status, refusal });
-        // The server does not replay `menu_changed`.
-        if (status === "online" && this.#wasOffline) this.#emit("menu", {});
-        this.#wasOffline = status === "offline";
       },
     }, options.WebSocket);
     this.#sender = new Sender(this.#outbox, this.#connection, {
@@ -304,6 +304,8 @@ export class Room {
     this.#isIn = true;
     if (this.me && (isResumed || !this.me.isOnline && this.#known && !hasEnded(this.#known))) this.#joinAgain();
     this.#sender.start();
+    // The server does not replay `menu_changed`.
+    if (this.#connectAttempts > 1) this.#emit("menu", { isReconnect: true });
   }
 
   /** The server answers with its state. */

@@ -114,8 +114,10 @@ export class OrderPage {
       this.#receipt?.regret(session.missed);
     });
     const renewIfShown = () => session.hasEnded || this.#renewMenu();
-    // Not all at the same moment.
-    room.on("menu", () => setTimeout(renewIfShown, Math.random() * 300));
+    // Not all at the same moment, least of all when all guests of a gateway reconnect. The next reconnect emits it again.
+    room.on("menu", ({ isReconnect }) => {
+      setTimeout(() => room.status === "online" && renewIfShown(), Math.random() * (isReconnect ? 10_000 : 300));
+    });
     document.addEventListener("visibilitychange", () => {
       if (!document.hidden && Date.now() > this.#renewedAt + 60_000) renewIfShown();
     });
