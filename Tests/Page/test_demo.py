@@ -72,8 +72,10 @@ def test_a_visitor_kills_the_node_of_their_order_and_nothing_is_lost(demo, brows
     assert page.locator(".node").evaluate_all("(cards) => cards.every((card) => card.scrollWidth <= card.clientWidth)")
     page.close()
     assert len(remains(tmp_path)) > 5
-    process.send_signal(signal.SIGINT)
-    told = process.communicate()[0]
+    # The kernel may give Ctrl-C to any thread. With a thread's id, it prefers that one.
+    _, other_thread, *_ = Path(f"/proc/{process.pid}/task").iterdir()
+    os.kill(int(other_thread.name), signal.SIGINT)
+    told = process.communicate(timeout=300)[0]
     assert process.returncode == 0, told
     assert ", lost: 0;" in told
     assert remains(tmp_path) == []
