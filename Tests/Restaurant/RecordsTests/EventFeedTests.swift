@@ -24,8 +24,30 @@ struct EventFeedTests {
     return try await directory.orders.create(tenant, Self.asha, draft, currency: .inr)
   }
 
-  private static func feed(_ directory: Directory) -> EventFeed {
-    EventFeed(directory: directory, history: "history", logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
+  private static func feed(
+    _ directory: Directory, connectionTimeout: Duration = .seconds(600),
+    checkConnection: @escaping @Sendable () async -> Void = {}
+  ) -> EventFeed {
+    EventFeed(
+      directory: directory, history: "history", logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() },
+      connectionTimeout: connectionTimeout, checkConnection: checkConnection)
+  }
+
+  /// A store whose reads wait while `isOpen` has no value.
+  private struct GatedStore: RecordStore {
+    let inner: any RecordStore
+    let isOpen = Latch<Void>()
+
+    func readRecords<Value: Sendable>(
+      _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    ) async throws -> Value {
+      await isOpen.wait()
+      return try await inner.readRecords(body)
+    }
+
+    func writeRecords<Value: Sendable>(
+      _ body: @escaping @Sendable (any RecordTransaction) throws -> Value
+    ) async throws -> Value { try await inner.writeRecords(body) }
   }
 
   private func withFeed(_ engine: Engine, _ body: (Directory, EventFeed) async throws -> Void) async throws {
@@ -275,6 +297,49 @@ struct EventFeedTests {
       _ = try await directory.store.writeRecords { try $0.run("ALTER TABLE events RENAME TO gone") }
       #expect(try await !hasGap(late) { for _ in 0..<2 { await feed.look() } })
       #expect(try await !hasGap(late) { feed.finish() })
+    }
+  }
+
+  /// Gives `body` a stream whose feed's reads hang.
+  private func withHangingReads(
+    connectionTimeout: Duration, checkConnection: @escaping @Sendable () async -> Void,
+    _ body: (EventStream) async throws -> Void
+  ) async throws {
+    let harness = try await DirectoryHarness(.sqlite)
+    let store = GatedStore(inner: harness.store)
+    store.isOpen.open(())
+    let directory = Directory(store: store, now: { Timestamp(millis: 0) }, makeID: { "id" })
+    let feed = Self.feed(directory, connectionTimeout: connectionTimeout, checkConnection: checkConnection)
+    try await feed.following("t", after: nil) { stream in
+      store.isOpen.reset()
+      async let _ = feed.run(clock: ContinuousClock())
+      try await body(stream)
+    }
+    await harness.store.close()
+  }
+
+  @Test("a stream ends if the store is cut off, even while it waits for a read of its own")
+  func cutOff() async throws {
+    let mended = Latch<Void>()
+    defer { mended.open(()) }
+    try await withHangingReads(connectionTimeout: .zero) {
+      await mended.wait()
+    } _: { stream in
+      #expect(await stream.unlessStoreIsUnavailable { await mended.wait() != nil } == nil)
+      let events = try await stream.next()
+      #expect(events == nil && stream.isStoreUnavailable && !stream.hasGap)
+    }
+  }
+
+  @Test("a stream stays open if reads only wait behind others")
+  func busyStore() async throws {
+    let (firstCheck, secondCheck) = (Latch<Void>(), Latch<Void>())
+    try await withHangingReads(connectionTimeout: .seconds(600)) {
+      if !firstCheck.open(()) { secondCheck.open(()) }
+    } _: { stream in
+      await secondCheck.wait()
+      let events = try await stream.next()
+      #expect(events?.isEmpty == true)
     }
   }
 

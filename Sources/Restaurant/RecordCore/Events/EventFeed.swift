@@ -34,6 +34,8 @@ package final class EventFeed: Sendable {
   }
 
   let directory: Directory
+  private let connectionTimeout: Duration
+  private let checkConnection: @Sendable () async throws -> Void
   private let logger: Logger
   private let state: Mutex<State>
   /// A tail is in here once at most.
@@ -48,9 +50,17 @@ package final class EventFeed: Sendable {
   /// A stream that stays open must not be silent because the store is gone.
   private static let mostFailures = 2
 
-  /// - Parameter history: the store's.
-  package init(directory: Directory, history: String, logger: Logger) {
+  /// - Parameters:
+  ///   - history: the store's.
+  ///   - connectionTimeout: by default that of `/readyz`, so that a load balancer sends the streams' clients elsewhere.
+  ///   - checkConnection: a request to the store that does not queue behind those of clients.
+  package init(
+    directory: Directory, history: String, logger: Logger, connectionTimeout: Duration = .seconds(2),
+    checkConnection: @escaping @Sendable () async throws -> Void
+  ) {
     self.directory = directory
+    self.connectionTimeout = connectionTimeout
+    self.checkConnection = checkConnection
     self.logger = logger
     state = Mutex(State(history: history, answeredAt: directory.now()))
     directory.news.listen(to: .events) { [weak self] in self?.receive($0) }
@@ -118,7 +128,12 @@ package final class EventFeed: Sendable {
   package func run(clock: some Clock<Duration>) async {
     await withDiscardingTaskGroup { group in
       group.addTask { await clock.repeatEvery(Self.pauseInterval) { self.pause() } }
-      group.addTask { await clock.repeatEvery(Self.pauseInterval) { await self.look() } }
+      group.addTask {
+        await clock.repeatEvery(Self.pauseInterval) {
+          async let _ = self.endStreamsIfCutOff(clock)
+          await self.look()
+        }
+      }
       for await tail in stale { group.addTask { await self.read(tail, clock) } }
     }
     finish()
@@ -182,8 +197,34 @@ package final class EventFeed: Sendable {
         state.failures += 1
         return state.failures
       }
-      if failures >= Self.mostFailures { endAll(.stop) }
+      if failures >= Self.mostFailures { endAll(.storeUnavailable) }
     }
+  }
+
+  /// Runs beside a look, and is cancelled when that ends. If packets are dropped, looks fail only after the store's long
+  /// timeouts. But a slow look may also wait behind other requests, and ending all streams would then add to the load.
+  private func endStreamsIfCutOff(_ clock: some Clock<Duration>) async throws {
+    while true {
+      try await clock.sleep(for: Self.pauseInterval)
+      guard let reason = await connectionFailure(clock) else { continue }
+      try Task.checkCancellation()
+      logger.warning("events cannot be read now", metadata: ["reason": "\(reason)"])
+      endAll(.storeUnavailable)
+    }
+  }
+
+  /// - Returns: nil if the store responds in time.
+  private func connectionFailure(_ clock: some Clock<Duration>) async -> String? {
+    let failure = Latch<String?>()
+    // A call to the store cannot be cancelled, so it gets a task of its own.
+    Task {
+      do { try await checkConnection() } catch { failure.open("\(error)") }
+      failure.open(nil)
+    }
+    guard let result = await failure.wait(atMost: connectionTimeout, on: clock) else {
+      return "the store has not responded for \(connectionTimeout)"
+    }
+    return result
   }
 
   /// Makes all streams check whether their clients still have access.

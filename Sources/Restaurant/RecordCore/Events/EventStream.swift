@@ -7,6 +7,8 @@ package final class EventStream {
   private var mark: EventMark
   /// Whether events are missing: before the first one, or after the end why it has ended.
   package private(set) var hasGap: Bool
+  /// Whether it has ended because this process cannot read the store.
+  package private(set) var isStoreUnavailable = false
   /// Whether the last result of `next` has left out a change, such as an erasure. Cached records may then be outdated.
   package private(set) var hasHiddenChange = false
 
@@ -35,6 +37,18 @@ package final class EventStream {
     }
   }
 
+  /// Makes a call to the store that must not keep the stream from ending, although it cannot be cancelled.
+  ///
+  /// - Returns: nil if the feed finds the store unavailable first, or the task is cancelled.
+  package func unlessStoreIsUnavailable<Value: Sendable>(_ call: @escaping @Sendable () async -> Value) async -> Value?
+  {
+    let result = Latch<Value?>()
+    Task { result.open(await call()) }
+    let watch = Task { [tail] in if await tail.storeUnavailable.wait() != nil { result.open(nil) } }
+    defer { watch.cancel() }
+    return await result.wait() ?? nil
+  }
+
   private func pass(_ events: ArraySlice<LoggedEvent>) -> [RecordEvent] {
     mark = events.last?.mark ?? mark
     hasHiddenChange = events.contains { $0.event == nil }
@@ -43,6 +57,7 @@ package final class EventStream {
 
   private func end(_ ending: EventTail.Ending) -> [RecordEvent]? {
     hasGap = ending == .gap
+    isStoreUnavailable = ending == .storeUnavailable
     return nil
   }
 }

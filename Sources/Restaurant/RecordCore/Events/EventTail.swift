@@ -7,6 +7,8 @@ final class EventTail: Sendable {
   enum Ending: Sendable {
     /// The client can continue elsewhere.
     case stop
+    /// The same, because this process cannot read the store.
+    case storeUnavailable
     /// The store no longer has what streams have sent.
     case gap
   }
@@ -45,6 +47,8 @@ final class EventTail: Sendable {
   private static let mostRecent = 1000
 
   let tenant: TenantID
+  /// Opens with the ending `storeUnavailable`.
+  let storeUnavailable = Latch<Void>()
   private let state: Mutex<State>
 
   init(of tenant: TenantID, at last: EventMark, ending: Ending? = nil) {
@@ -129,7 +133,10 @@ final class EventTail: Sendable {
     }
   }
 
-  func end(_ ending: Ending) { wake(.news) { $0.ending = $0.ending ?? ending } }
+  func end(_ ending: Ending) {
+    wake(.news) { $0.ending = $0.ending ?? ending }
+    if ending == .storeUnavailable { storeUnavailable.open(()) }
+  }
 
   private func wake(_ wake: Wake, _ change: (inout State) -> Void) {
     let latch = state.withLock { state in

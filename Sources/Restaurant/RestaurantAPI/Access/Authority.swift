@@ -197,19 +197,17 @@ final class Authority: Sendable {
     do {
       stored = try await directory.credentials.storedCredential(text)
     } catch {
-      throw Problem(
-        status: 503, code: "store_unavailable", title: "Keys cannot be checked now",
-        detail: (error as? StoreError)?.message)
+      throw .keysUnavailable(detail: (error as? StoreError)?.message)
     }
     keys.withLock { $0.learn(stored, of: text.name, lookedAt: now) }
     guard let stored, stored.matches(text) else { throw .noKey }
     return stored.holder
   }
 
-  /// The present rights of a caller who was admitted some time ago, for responses that take long.
+  /// The present rights of a caller who was admitted some time ago, and still reads a stream.
   ///
   /// - Throws: 401 if they have none any more, 503 if that cannot be checked.
-  func renew(_ caller: Caller, of request: Request) async throws(Problem) -> Caller {
+  func renew(_ caller: Caller, of request: Request, during stream: EventStream) async throws(Problem) -> Caller {
     let bearer = request.bearer ?? ""
     switch caller {
     case .anybody: return caller
@@ -220,7 +218,11 @@ final class Authority: Sendable {
       guard let text = CredentialText(bearer) else { throw .noKey }
       let finding = keys.withLock { $0.look(for: text, now: Self.now, trust: KnownKeys.streamTrust) }
       if case .fresh(let holder) = finding { return try await accept(holder) }
-      return try await accept(try await ask(text))
+      let result = await stream.unlessStoreIsUnavailable { () -> Result<CredentialHolder, Problem> in
+        do throws(Problem) { return .success(try await self.ask(text)) } catch { return .failure(error) }
+      }
+      guard let result else { throw .keysUnavailable() }
+      return try await accept(try result.get())
     }
   }
 
@@ -268,6 +270,10 @@ extension Problem {
     Problem(
       status: 401, code: "unauthorized", title: "A valid key is required",
       detail: "an API key of the tenant or the admin token, as Authorization: Bearer …")
+  }
+
+  fileprivate static func keysUnavailable(detail: String? = nil) -> Problem {
+    Problem(status: 503, code: "store_unavailable", title: "Keys cannot be checked now", detail: detail)
   }
 
   static var forbidden: Problem {

@@ -7,6 +7,7 @@ import Orders
 import RecordCore
 import RoomCore
 import Rooms
+import Store
 import Synchronization
 
 /// A session that has sent `follow`.
@@ -135,6 +136,8 @@ final class Followers: Sendable {
         pauses = 0
         if state.withLock({ $0.release(tenant) }) { return true }
       }
+      // Otherwise followers would hear of it only when the next stream has failed to open.
+      if stream.isStoreUnavailable { throw StoreError.unavailable("events cannot be read") }
       return false
     }
   }

@@ -55,7 +55,11 @@ struct ProcessRecords: Sendable {
     self.directory = directory
     try await directory.requireReach(of: settings.tenant.phoneRule.form, in: settings.server.store, logger: logger)
     if settings.preparesSampleRestaurant { try await directory.setup.prepareSampleRestaurant() }
-    feed = EventFeed(directory: directory, history: store.identity.history, logger: logger)
+    feed = EventFeed(directory: directory, history: store.identity.history, logger: logger) {
+      // SQLite has no connection to lose, and its check would queue behind other reads.
+      if case .sqlite = settings.server.store { return }
+      try await store.checkConnection()
+    }
     histories.listen { [feed] in feed.beginAnew(in: $0) }
     projector = Projector(directory: directory, logger: logger)
     menuCache = MenuCache(directory: directory, base: settings.tenant, logger: logger)

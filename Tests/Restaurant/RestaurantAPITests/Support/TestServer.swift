@@ -127,7 +127,7 @@ final class TestServer: Sendable {
     let notices = Notices(
       directory, key: try #require(VapidKey(VapidKey.draw())), links: assistant.links, pages: "http://127.0.0.1",
       allowsPrivateAddresses: false)
-    let feed = EventFeed(directory: directory, history: Self.history, logger: logger)
+    let feed = EventFeed(directory: directory, history: Self.history, logger: logger) {}
     let offer = settings.voice.map { client in
       VoiceOffer(provider: client.endpoint.provider.rawValue, host: client.endpoint.host, needsKey: true)
     }

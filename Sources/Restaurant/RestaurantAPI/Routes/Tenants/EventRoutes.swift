@@ -54,7 +54,7 @@ struct EventRoutes: Sendable {
     var writtenAt = NIODeadline.now()
     while let events = try await stream.next() {
       do throws(Problem) {
-        caller = try await authority.renew(caller, of: call.request)
+        caller = try await authority.renew(caller, of: call.request, during: stream)
       } catch {
         // If the store is gone, the feed ends the stream.
         guard error.status == 503, events.isEmpty else { return false }
