@@ -72,6 +72,16 @@ def test_a_writing_operation_has_a_retry_class(build, text, expected):
     assert openapi.operations(build(operation(text, retry="")))[ROUTE]["x-retry"] == expected
 
 
+@pytest.mark.parametrize(
+    ("fields", "is_allowed"), [("in: query", True), ("in: query, required: true", False), ("in: header", False)]
+)
+def test_an_optional_query_parameter_allows_an_empty_value(build, fields, is_allowed):
+    document = build(operation(f"parameters: [{{name: limit, {fields}, schema: integer}}]"))
+    parameter = openapi.operations(document)[ROUTE]["parameters"][-1]
+    assert parameter["name"] == "limit"
+    assert parameter.get("allowEmptyValue", False) == is_allowed
+
+
 def test_a_route_needs_an_operation(build):
     with pytest.raises(SourceError, match="riders has no operation"):
         build("description: Riders.")

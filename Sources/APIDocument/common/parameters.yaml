@@ -23,12 +23,10 @@ parameters:
   pageSize:
     name: page_size
     in: query
-    allowEmptyValue: true
     schema: {type: integer, minimum: 1, maximum: 200, default: 20}
   pageToken:
     name: page_token
     in: query
-    allowEmptyValue: true
     description: The `nextPageToken` of the previous page.
     schema: {type: string, pattern: '^[0-9]{1,18}\.[A-Za-z0-9_.:~-]{1,200}$'}
   idempotencyKey:

@@ -61,9 +61,11 @@ def header(sources: Sources, source: JSON) -> JSON:
 
 
 def parameter(sources: Sources, source: JSON) -> JSON:
-    check_keys(source, "name in schema", "description required allowEmptyValue example")
+    check_keys(source, "name in schema", "description required example")
     required = {"required": True} if source["in"] == "path" else {}
-    return source | required | {"schema": schema(sources, source["schema"])}
+    # `Request.query` treats an empty value as absent, for every parameter.
+    empty = {"allowEmptyValue": True} if source["in"] == "query" and not source.get("required") else {}
+    return source | required | empty | {"schema": schema(sources, source["schema"])}
 
 
 def content(sources: Sources, body: JSON | str) -> JSON:

@@ -109,7 +109,6 @@ parameters:
   dialect:
     name: dialect
     in: query
-    allowEmptyValue: true
     description: 'Default: `gemini`.'
     schema: {type: string, enum: [gemini, openai, mcp]}
   blocking:
@@ -120,7 +119,6 @@ parameters:
   messageDialect:
     name: dialect
     in: query
-    allowEmptyValue: true
     description: 'Default: detected from the message.'
     schema: {type: string, enum: [gemini, openai]}
   mcpVersion: {name: MCP-Protocol-Version, in: header, schema: string}

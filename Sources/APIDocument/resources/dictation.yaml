@@ -112,13 +112,11 @@ parameters:
   search:
     name: q
     in: query
-    allowEmptyValue: true
     description: Words of a name or an alias. The last may be unfinished.
     schema: {type: string, maxLength: 100}
   spokenLanguage:
     name: language
     in: query
-    allowEmptyValue: true
     description: A tag such as `hi` or `en-IN`. By default the server finds it out.
     schema: {type: string, pattern: '^[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8}){0,4}$'}
 

@@ -8,7 +8,6 @@ operations:
       - lastEventId
       - name: last_event_id
         in: query
-        allowEmptyValue: true
         schema: string
         description: The same for clients that cannot set headers.
     responses:

@@ -82,14 +82,12 @@ parameters:
     schema: {type: string}
     description: '`true` adds columns for the taxable value at each rate, write-offs and the buyer.'
     example: 'true'
-    allowEmptyValue: true
   invoiceTime:
     name: by
     in: query
     schema: {type: string, enum: [issued, ordered], default: issued}
     description: "Which time must be in the period: the invoice's, or that of its order, as in the figures."
     example: issued
-    allowEmptyValue: true
 
 responses:
   Invoices:

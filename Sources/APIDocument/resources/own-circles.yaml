@@ -154,7 +154,6 @@ operations:
       - customerLinkHeader
       - name: replace_idle
         in: query
-        allowEmptyValue: true
         description: If the running order `isIdle`, and the member may start one, cancel it and start another.
         schema: {type: boolean, default: false}
     retry: safe

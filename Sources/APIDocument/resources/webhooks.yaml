@@ -72,7 +72,7 @@ operations:
     id: listDeliveries
     summary: List a webhook's deliveries, newest first
     parameters:
-      - {name: status, in: query, allowEmptyValue: true, description: 'Default: all.', schema: DeliveryStatus}
+      - {name: status, in: query, description: 'Default: all.', schema: DeliveryStatus}
       - pageSize
       - pageToken
     responses:

@@ -34,7 +34,6 @@ operations:
     parameters:
       - name: status
         in: query
-        allowEmptyValue: true
         schema: {type: string, enum: [active, locked, finalized, cancelled, expired], default: active}
       - pageSize
       - pageToken

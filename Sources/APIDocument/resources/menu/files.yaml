@@ -10,54 +10,45 @@ operations:
     parameters:
       - name: apply
         in: query
-        allowEmptyValue: true
         description: Replace the menu by the file's dishes.
         schema: {type: boolean, default: false}
       - name: unmarked
         in: query
-        allowEmptyValue: true
         description: The type of dishes that have no mark. `veg` leaves out those that name meat, fish or egg.
         schema: DishType
       - name: sheet
         in: query
-        allowEmptyValue: true
         description: >-
           A sheet of a workbook to read; repeat it for several. By default it is the one with the most dishes, and those
           with other dishes.
         schema: string
       - name: headings
         in: query
-        allowEmptyValue: true
         description: The row of headings; 0 if the file has none.
         schema: {type: integer, minimum: 0, maximum: 20000}
       - name: column
         in: query
-        allowEmptyValue: true
         description: >-
           A column's letter and its `ColumnRole`, such as `B:name`; for prices also a size, such as `D:price:Half`.
           Other columns then do not get this role by themselves.
         schema: {type: array, items: string}
       - name: section
         in: query
-        allowEmptyValue: true
         description: >-
           A section and the mark of its dishes, such as `Breads:veg`: `veg`, `vegan`, `egg`, `non-veg` or `unmarked`.
           `-` is for dishes without a section.
         schema: {type: array, items: string}
       - name: dish
         in: query
-        allowEmptyValue: true
         description: A dish and its mark, such as `Omelette:egg`.
         schema: {type: array, items: string}
       - name: sizes
         in: query
-        allowEmptyValue: true
         description: >-
           Names for sizes that the file does not name, such as `Half,Full`. They are for dishes with as many prices.
         schema: {type: array, items: string}
       - name: ignore_currency
         in: query
-        allowEmptyValue: true
         description: >-
           Take prices with the sign of another currency as amounts of the menu's. Without it, such a file does not
           replace the menu.
@@ -74,7 +65,7 @@ operations:
     summary: Save the menu as a file
     description: '`importMenu` takes the file back. Pictures and groups of options are not in it.'
     parameters:
-      - {name: format, in: query, allowEmptyValue: true, schema: {type: string, enum: [csv, xlsx], default: csv}}
+      - {name: format, in: query, schema: {type: string, enum: [csv, xlsx], default: csv}}
       - ifMatch
       - ifNoneMatch
     responses: {200: MenuExport}
@@ -85,7 +76,7 @@ operations:
     summary: Save a table to fill in
     description: It has the columns that `importMenu` reads, and a few dishes as examples.
     parameters:
-      - {name: format, in: query, allowEmptyValue: true, schema: {type: string, enum: [csv, xlsx], default: csv}}
+      - {name: format, in: query, schema: {type: string, enum: [csv, xlsx], default: csv}}
     responses:
       200:
         description: The file.
@@ -130,7 +121,6 @@ operations:
     parameters:
       - name: size
         in: query
-        allowEmptyValue: true
         description: '`small`: the thumbnail, or the picture if it has none.'
         schema: {type: string, enum: [small]}
       - {name: If-None-Match, in: header, schema: string}

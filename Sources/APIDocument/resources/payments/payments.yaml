@@ -84,7 +84,6 @@ operations:
     parameters:
       - name: status
         in: query
-        allowEmptyValue: true
         description: '`attention`: those in which staff must do something.'
         schema: {type: string, enum: [open, settled, cancelled, attention], default: open}
       - pageSize
