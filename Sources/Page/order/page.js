@@ -201,14 +201,25 @@ export class OrderPage {
     this.#people.before(new file.TableSitting(session, (round, wish) => go(session.restaurant, round, wish)));
   }
 
+  /**
+   * Going back, or another tab, must not offer to restore dishes that are in another order by now.
+   *
+   * @returns {boolean} Whether the page is on its way to that order.
+   */
+  #redirectIfMoved = () => {
+    const { restaurant, room, entry: { sessionId, tenantId } } = this.#session;
+    const { movedTo } = entryTo(sessionId, tenantId);
+    if (!movedTo || room.order?.status !== "cancelled") return false;
+    removeEventListener("storage", this.#redirectIfMoved);
+    go(restaurant, { sessionId: movedTo, tenantId }, {}, true);
+    return true;
+  };
+
   /** Replaces the menu by the order's result. */
   async #end() {
-    const { restaurant, room, entry: { sessionId, tenantId } } = this.#session;
-    // Going back, or another tab, must not offer to restore dishes that are in another order by now.
-    const { movedTo } = entryTo(sessionId, tenantId);
-    if (movedTo && room.order?.status === "cancelled") {
-      return go(restaurant, { sessionId: movedTo, tenantId }, {}, true);
-    }
+    if (this.#redirectIfMoved()) return;
+    // The room's message can overtake what another tab has stored before it cancelled.
+    addEventListener("storage", this.#redirectIfMoved);
     const [{ OrderReceipt }, { restoring }] = await Promise.all([
       pending(import("../after/receipt.js")),
       pending(import("./restore.js")),

@@ -10,6 +10,16 @@ from push_service import allow
 
 VISITOR = "/v1/restaurants/t"
 
+# Browsers pass a write to other tabs asynchronously. This delays that of a move until `writeMove()`.
+DELAY_MOVE_WRITE = """
+const { setItem } = Storage.prototype;
+Storage.prototype.setItem = function (key, value) {
+  const write = () => setItem.call(this, key, value);
+  if (String(value).includes('"movedTo"')) window.writeMove = write;
+  else write();
+};
+"""
+
 
 class Family:
     """Asha's circle, which she uses over the API."""
@@ -148,6 +158,23 @@ def test_a_cart_whose_dishes_have_moved_leads_to_them(serve, person):
     ravi.page.go_back(wait_until="commit")
     ravi.page.wait_for_url(shared)
     expect(idle(ravi.page).locator("order-cart .item")).to_have_count(1)
+
+
+def test_a_tab_follows_its_dishes_also_if_the_cancellation_arrives_first(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    choose_alone(ravi, family, "Lassi")
+    other_tab = ravi.tab()
+    other_tab.goto(ravi.page.url)
+    ravi.page.add_init_script(DELAY_MOVE_WRITE)
+    ravi.page.bring_to_front()
+    press(ravi.page, "Order with Family")
+    expect(ravi.page.locator(".toast")).to_contain_text("Moved from your own cart")
+    other_tab.bring_to_front()
+    expect(other_tab.locator("order-receipt")).to_contain_text("cancelled")
+    ravi.page.evaluate("writeMove()")
+    other_tab.wait_for_url(ravi.page.url)
+    expect(idle(other_tab).locator("order-cart .item")).to_have_count(1)
 
 
 def test_a_locked_cart_is_not_offered_for_a_dish(serve, person):
