@@ -175,6 +175,7 @@ def test_a_tab_follows_its_dishes_also_if_the_cancellation_arrives_first(serve, 
     ravi.page.evaluate("writeMove()")
     other_tab.wait_for_url(ravi.page.url)
     expect(idle(other_tab).locator("order-cart .item")).to_have_count(1)
+    other_tab.close()
 
 
 def test_a_locked_cart_is_not_offered_for_a_dish(serve, person):
