@@ -1,5 +1,5 @@
 import { pending } from "../shared/dom.js";
-import { enter, enterCircle, keep, ownCode } from "../shared/entry.js";
+import { enter, enterCircle, entryTo, keep, ownCode } from "../shared/entry.js";
 import { reason } from "../shared/http.js";
 import { keepDishes } from "../shared/remembered.js";
 import { knownSecret } from "../shared/secret.js";
@@ -76,7 +76,9 @@ export async function begin(restaurant, wish, running) {
   const { tenant } = restaurant;
   wanted = { ...wanted, ...wish, first: [...wanted.first ?? [], ...wish.first ?? []] };
   if (typeof running === "function") place ??= running();
-  else place ??= running ? { sessionId: running, tenantId: tenant } : start(restaurant, wish);
+  // Another tab may have moved its dishes since.
+  else if (running) place ??= { sessionId: entryTo(running, tenant).movedTo ?? running, tenantId: tenant };
+  else place ??= start(restaurant, wish);
   try {
     const entry = await place;
     if (entry) {

@@ -12,6 +12,7 @@ import { runningOrders } from "../shared/remembered.js";
 import { openRoom } from "../shared/session.js";
 import { attempt, say } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
+import { withSameId } from "./moved.js";
 
 /**
  * @import { Item, Order } from "../client/stonepot.d.ts"
@@ -40,9 +41,10 @@ export async function bringAlong(session) {
   const entry = entryTo(cart.sessionId, tenant);
   const act = () => attempt(() => pending(move(entry, session)));
   if (entry.isSeparate || cart.deadline || cart.fulfilment?.wantedAt) return offerInBar(cart, act);
-  // A reload in the middle must not add them twice.
-  keep({ ...entry, isSeparate: true });
   await act();
+  // What is left is only offered from now on. Until now, a reload had to go on with the move.
+  const isLeft = runningOrders(tenant).some(({ sessionId }) => sessionId === cart.sessionId);
+  if (isLeft) keep({ ...entryTo(cart.sessionId, tenant), isSeparate: true });
 }
 
 /** It stays there, so that the dishes are not forgotten. @param {Order} cart @param {() => unknown} act */
@@ -64,11 +66,19 @@ async function move(entry, session) {
     // What the browser remembers may have been placed or joined since.
     const items = await isCurrent(room) ? ownDishes(room.order) : [];
     if (items.length === 0 || !await session.enter()) return;
-    const moved = await orderAgain(items, session);
-    if (moved.length < items.length) return void await Promise.all(moved.map(({ id }) => room.removeItem(id)));
+    const moved = await orderAgain(items.map(withSameId), session);
+    const hasMoved = (/** @type {Item} */ item) => moved.some(({ id }) => id === item.id);
+    // Meanwhile another tab may have changed the cart, or finished the same move.
+    await isCurrent(room);
+    const present = room.order?.items ?? [];
+    if (moved.length < items.length || !present.every(hasMoved)) {
+      return void await Promise.all(present.filter(hasMoved).map(({ id }) => room.removeItem(id)));
+    }
     say(words.cameAlong(dishNames(moved)));
     keep({ ...entryTo(entry.sessionId, entry.tenantId), movedTo: session.entry.sessionId });
-    await room.do("cancel");
+    await room.do("cancel").catch((error) => {
+      if (error.code !== "order_cancelled") throw error;
+    });
   } finally {
     room.close();
   }

@@ -23,6 +23,7 @@ export const orderFiles = [
   "notices/push",
   "order/begin",
   "order/join",
+  "order/moved",
   "order/page",
   "people/absence",
   "people/people",

@@ -7,10 +7,10 @@ import { hostNews } from "../people/absence.js";
 import { OrderPeople } from "../people/people.js";
 import { countOf } from "../shared/dishes.js";
 import { button, icon, make, pending, write } from "../shared/dom.js";
-import { entryTo } from "../shared/entry.js";
 import { closeOnBack, loaded, say } from "../shared/sheet.js";
 import { clock, money, names, words } from "../shared/text.js";
 import { go } from "./begin.js";
+import { movedTo, redirectWhenMoved } from "./moved.js";
 
 /**
  * @import { Order, ServerMessage } from "../client/stonepot.d.ts"
@@ -137,6 +137,7 @@ export class OrderPage {
       if (room.hostAway) this.#people.show(session);
     }, 10_000);
     if (session.isRound) this.#showSitting();
+    redirectWhenMoved(session);
     this.#draw();
   }
 
@@ -201,25 +202,9 @@ export class OrderPage {
     this.#people.before(new file.TableSitting(session, (round, wish) => go(session.restaurant, round, wish)));
   }
 
-  /**
-   * Going back, or another tab, must not offer to restore dishes that are in another order by now.
-   *
-   * @returns {boolean} Whether the page is on its way to that order.
-   */
-  #redirectIfMoved = () => {
-    const { restaurant, room, entry: { sessionId, tenantId } } = this.#session;
-    const { movedTo } = entryTo(sessionId, tenantId);
-    if (!movedTo || room.order?.status !== "cancelled") return false;
-    removeEventListener("storage", this.#redirectIfMoved);
-    go(restaurant, { sessionId: movedTo, tenantId }, {}, true);
-    return true;
-  };
-
   /** Replaces the menu by the order's result. */
   async #end() {
-    if (this.#redirectIfMoved()) return;
-    // The room's message can overtake what another tab has stored before it cancelled.
-    addEventListener("storage", this.#redirectIfMoved);
+    if (movedTo(this.#session)) return;
     const [{ OrderReceipt }, { restoring }] = await Promise.all([
       pending(import("../after/receipt.js")),
       pending(import("./restore.js")),

@@ -609,6 +609,8 @@
 #include "file.inc"
 #define FILE "../../Page/order/join.js"
 #include "file.inc"
+#define FILE "../../Page/order/moved.js"
+#include "file.inc"
 #define FILE "../../Page/order/open.js"
 #include "file.inc"
 #define FILE "../../Page/order/page.js"

@@ -1,7 +1,9 @@
 """The ways into the family's order, and the dishes that were chosen before."""
 
+import json
+
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Page, WebSocketRoute, expect
 
 from blackbox.clock import clock_ahead
 from conftest import Person, check, idle, more, press, until
@@ -46,6 +48,34 @@ class Family:
     def do(self, kind: str, **data: object) -> None:
         body = {"participantId": self.seat["participantId"], "type": kind, "data": data}
         self.inn.ask("POST", f"/collaborative-orders/{self.seat['sessionId']}/operations", body)
+
+
+class HeldDishes:
+    """Holds back the dishes that a tab's next pages send to a room, until `release`."""
+
+    def __init__(self, page: Page) -> None:
+        self.page, self.held, self.is_released = page, [], False
+        page.route_web_socket("**/parties/**", self.connect)
+
+    def connect(self, route: WebSocketRoute) -> None:
+        server = route.connect_to_server()
+
+        def send(message: str) -> None:
+            if not self.is_released and json.loads(message)["type"] == "add_item":
+                self.held.append((server, message))
+            else:
+                server.send(message)
+
+        route.on_message(send)
+
+    def wait(self) -> None:
+        # Routes only run during a call to the browser. Unlike `evaluate`, this one survives a navigation.
+        until(lambda: self.page.wait_for_timeout(1) or self.held)
+
+    def release(self) -> None:
+        self.is_released = True
+        for server, message in self.held:
+            server.send(message)
 
 
 def state(inn: Inn, order: str) -> tuple[str, list[str]]:
@@ -176,6 +206,93 @@ def test_a_tab_follows_its_dishes_also_if_the_cancellation_arrives_first(serve, 
     other_tab.wait_for_url(ravi.page.url)
     expect(idle(other_tab).locator("order-cart .item")).to_have_count(1)
     other_tab.close()
+
+
+def test_a_move_goes_on_after_a_reload(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi", "Samosa")
+    room, dishes = family.order(), HeldDishes(ravi.page)
+    ravi.page.goto(f"{family.menu}me?circle={family.id}")
+    dishes.wait()
+    dishes.held, dishes.is_released = [], True
+    ravi.page.reload()
+    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
+    expect(idle(ravi.page).locator("order-cart .item")).to_have_count(3)
+
+
+def test_two_tabs_move_each_dish_once(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi", "Samosa")
+    room, tabs = family.order(), [HeldDishes(ravi.page), HeldDishes(ravi.tab())]
+    for tab in tabs:
+        tab.page.goto(f"{family.menu}me?circle={family.id}")
+        tab.wait()
+    for tab in tabs:
+        tab.release()
+        tab.page.bring_to_front()
+        expect(idle(tab.page).locator(".toast")).to_have_text("Moved from your own cart: Lassi and Samosa")
+        expect(tab.page.locator("order-cart .item")).to_have_count(3)
+    assert state(inn, own)[0] == "cancelled"
+    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
+
+
+def test_a_dish_that_is_added_during_a_move_stays_in_its_cart(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi")
+    room, dishes = family.order(), HeldDishes(ravi.tab())
+    dishes.page.goto(f"{family.menu}me?circle={family.id}")
+    dishes.wait()
+    ravi.page.bring_to_front()
+    ravi.add("Samosa")
+    ravi.wait_for_dish("Samosa")
+    dishes.release()
+    until(lambda: ravi.page.evaluate("true") and state(inn, own) == ("active", ["Ravi: Samosa"]))
+    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
+
+
+def test_an_older_tab_with_the_menu_adds_to_where_the_dishes_have_moved(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi")
+    ravi.open(family.menu)
+    room, other_tab = family.order(), ravi.tab()
+    other_tab.goto(f"{family.menu}me?circle={family.id}")
+    until(lambda: state(inn, own)[0] == "cancelled")
+    ravi.page.bring_to_front()
+    ravi.wait("Object.values(localStorage).some((text) => text.includes('movedTo'))")
+    ravi.add("Samosa")
+    ravi.page.wait_for_url(other_tab.url)
+    ravi.wait_for_dish("Samosa")
+    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
+
+
+def test_dishes_that_reach_a_cart_after_its_move_follow_once(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi")
+    room, own_url, mover, stalled = family.order(), ravi.page.url, HeldDishes(ravi.tab()), HeldDishes(ravi.page)
+    ravi.open(own_url)
+    mover.page.goto(f"{family.menu}me?circle={family.id}")
+    mover.wait()
+    ravi.page.bring_to_front()
+    ravi.add("Samosa")
+    stalled.wait()
+    mover.release()
+    until(lambda: mover.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    stalled.release()
+    ravi.page.wait_for_url(mover.page.url)
+    ravi.wait_for_dish("Samosa")
+    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
+
+    ravi.page.get_by_role("button", name="One less: Samosa").first.click()
+    until(lambda: ravi.page.evaluate("true") and len(state(inn, room)[1]) == 2)
+    ravi.page.goto(own_url, wait_until="commit")
+    ravi.page.wait_for_url(mover.page.url)
+    expect(idle(ravi.page).locator("order-cart .item")).to_have_count(2)
 
 
 def test_a_locked_cart_is_not_offered_for_a_dish(serve, person):
