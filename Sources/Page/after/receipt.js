@@ -5,6 +5,7 @@ import { OrderMissing } from "../pay/missing.js";
 import { OrderPayment } from "../pay/payment.js";
 import { BillWatch } from "../pay/watch.js";
 import { marker } from "../shared/dietary.js";
+import { copiedId } from "../shared/dishes.js";
 import { button, make, write } from "../shared/dom.js";
 import { loaded } from "../shared/sheet.js";
 import { dayAndTime, names, words } from "../shared/text.js";
@@ -123,7 +124,8 @@ export class OrderReceipt extends HTMLElement {
     /** @param {Item} item */
     const restored = (item) => {
       const note = item.addedBy === me.id ? undefined : this.#present.dietaryNotes?.[item.addedBy];
-      return { ...item, restored: { id: item.id, allergy: note?.replace(/^/gm, marker) } };
+      const id = copiedId(this.#order.sessionId, item.id);
+      return { ...item, restored: { id, allergy: note?.replace(/^/gm, marker) } };
     };
     /** @param {string} kind @param {string} label @param {(item: Item) => boolean} isWanted */
     const offer = (kind, label, isWanted) =>

@@ -5,17 +5,16 @@
  */
 
 import { orderAgain } from "../shared/choose-dish.js";
-import { dishNames } from "../shared/dishes.js";
+import { copiedId, dishNames } from "../shared/dishes.js";
 import { button, make, pending } from "../shared/dom.js";
 import { entryTo, keep, tableOf } from "../shared/entry.js";
 import { runningOrders } from "../shared/remembered.js";
-import { openRoom } from "../shared/session.js";
+import { openRoom, whyNot } from "../shared/session.js";
 import { attempt, say } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
-import { withSameId } from "./moved.js";
 
 /**
- * @import { Item, Order } from "../client/stonepot.d.ts"
+ * @import { Item, Order, RoomError } from "../client/stonepot.d.ts"
  * @import { Room } from "../client/stonepot.js"
  * @import { Entry } from "../shared/entry.js"
  * @import { Session } from "../shared/session.js"
@@ -42,7 +41,8 @@ export async function bringAlong(session) {
   const act = () => attempt(() => pending(move(entry, session)));
   if (entry.isSeparate || cart.deadline || cart.fulfilment?.wantedAt) return offerInBar(cart, act);
   await act();
-  // What is left is only offered from now on. Until now, a reload had to go on with the move.
+  // Until here a reload goes on with the move; from here on, what is left is only offered.
+  // The entry of an ended cart is not written again, because that could overwrite another tab's `movedTo`.
   const isLeft = runningOrders(tenant).some(({ sessionId }) => sessionId === cart.sessionId);
   if (isLeft) keep({ ...entryTo(cart.sessionId, tenant), isSeparate: true });
 }
@@ -66,22 +66,44 @@ async function move(entry, session) {
     // What the browser remembers may have been placed or joined since.
     const items = await isCurrent(room) ? ownDishes(room.order) : [];
     if (items.length === 0 || !await session.enter()) return;
-    const moved = await orderAgain(items.map(withSameId), session);
-    const hasMoved = (/** @type {Item} */ item) => moved.some(({ id }) => id === item.id);
-    // Meanwhile another tab may have changed the cart, or finished the same move.
-    await isCurrent(room);
-    const present = room.order?.items ?? [];
-    if (moved.length < items.length || !present.every(hasMoved)) {
-      return void await Promise.all(present.filter(hasMoved).map(({ id }) => room.removeItem(id)));
-    }
-    say(words.cameAlong(dishNames(moved)));
+    const moved = await copy(items, room.name, session);
+    if (moved.length < items.length) return void await Promise.all(moved.map(({ id }) => room.removeItem(id)));
     keep({ ...entryTo(entry.sessionId, entry.tenantId), movedTo: session.entry.sessionId });
-    await room.do("cancel").catch((error) => {
-      if (error.code !== "order_cancelled") throw error;
-    });
+    // Meanwhile another tab may have finished the same move, placed the cart, or changed it.
+    const refusal = await room.do("cancel").then(() => undefined, (/** @type {RoomError} */ error) => error);
+    if (refusal?.code === "order_finalized") return void await copy(moved.map(asRemoved), room.name, session);
+    if (refusal && refusal.code !== "order_cancelled") return say(whyNot(refusal));
+    say(words.cameAlong(dishNames(moved)));
+    await copy(changes(moved, room.order?.items ?? moved), room.name, session);
   } finally {
     room.close();
   }
+}
+
+/** @param {Item} item */
+const asRemoved = (item) => ({ ...item, quantity: 0 });
+
+/** The lines that are new, gone, or have another quantity. @param {readonly Item[]} before @param {readonly Item[]} after */
+const changes = (before, after) => [
+  ...after.filter((item) => !before.some(({ id, quantity }) => id === item.id && quantity === item.quantity)),
+  ...before.filter((item) => !after.some(({ id }) => id === item.id)).map(asRemoved),
+];
+
+/**
+ * Adds lines of another room to this order. A line that it has from an earlier attempt only gets the quantity.
+ *
+ * @param {readonly Item[]} items
+ * @param {string} from The other room.
+ * @param {Session} session
+ * @returns {Promise<Item[]>} Those that were added, or are there already.
+ */
+function copy(items, from, session) {
+  const lines = items.map((item) => ({ ...item, restored: { id: copiedId(from, item.id) } }));
+  for (const { restored, quantity } of lines) {
+    const known = session.mine.find(({ id }) => id === restored.id);
+    if (known && known.quantity !== quantity) session.room.setQuantity(known.id, quantity);
+  }
+  return orderAgain(lines.filter(({ quantity }) => quantity > 0), session);
 }
 
 /**

@@ -9,6 +9,7 @@ import { loaded, say } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
 import { words } from "../shared/text.js";
 import { begin, endings, pageOf, takeWish } from "./begin.js";
+import { movedTo } from "./moved.js";
 import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
 
@@ -100,7 +101,8 @@ async function grant({ first = [], again = [], offered = [], invites, isNew }, p
     const dish = availableDish(session.restaurant.menu, name);
     return dish && session.add(dish, choice);
   }));
-  if (refusals.some((code) => typeof code === "string" && endings.has(code))) {
+  // If the cart has moved, the dishes follow it.
+  if (refusals.some((code) => typeof code === "string" && endings.has(code)) && !movedTo(session)) {
     return begin(session.restaurant, { first });
   }
   if (again.length > 0) await repeat(again);

@@ -4,39 +4,61 @@
  * @module
  */
 
+import { copiedId } from "../shared/dishes.js";
 import { entryTo } from "../shared/entry.js";
+import { openRoom } from "../shared/session.js";
 import { go } from "./begin.js";
 
 /**
- * @import { Item } from "../client/stonepot.d.ts"
+ * @import { Operation } from "../client/stonepot.d.ts"
+ * @import { Entry } from "../shared/entry.js"
  * @import { Session } from "../shared/session.js"
  */
 
-/** An order takes each id once, so a move can be repeated. @param {Item} item */
-export const withSameId = (item) => ({ ...item, restored: { id: item.id } });
+/** The operations on a line, each with the field that has the line's id. @type {Record<string, string>} */
+const idFields = { add_item: "id", update_item: "itemId", update_quantity: "itemId", remove_item: "itemId" };
 
 /** The room that has the dishes, if this cart has ended with a move. @param {Session} session */
 export const movedTo = ({ room, entry }) =>
   room.order?.status === "cancelled" ? entryTo(entry.sessionId, entry.tenantId).movedTo : undefined;
 
-/** Dishes that have not reached this cart in time, such as those chosen offline, come along. @param {Session} session */
+/** Changes that have not reached this cart in time, such as those made offline, come along. @param {Session} session */
 export function redirectWhenMoved(session) {
   const { restaurant, room, entry: { tenantId } } = session;
-  /** As they were before the room refused them. @type {Item[] | undefined} */
-  let late;
+  /** @type {Operation[]} */
+  const late = [];
+  room.on("refused", ({ operation, error }) => {
+    if (error.code === "order_cancelled" && operation.type in idFields) late.push(operation);
+  });
   const check = async () => {
-    if (room.order?.status !== "cancelled") return;
-    late ??= room.order.items.filter(({ isPending }) => isPending);
     const sessionId = movedTo(session);
     if (!sessionId) return;
     stop();
     removeEventListener("storage", check);
-    // This changes nothing, but is answered after the dishes. They have then left the outbox, and do not come along again.
-    if (late.length > 0) await Promise.allSettled([room.do("join")]);
-    go(restaurant, { sessionId, tenantId }, { again: late.map(withSameId) }, true);
+    // This changes nothing, but is answered after all earlier operations.
+    if (room.pending.length > 0) await Promise.allSettled([room.do("join")]);
+    if (late.length > 0) forward(late, entryTo(sessionId, tenantId), session);
+    go(restaurant, { sessionId, tenantId }, {}, true);
   };
-  const stop = room.on("change", check);
+  // The `change` of a refusal would come before its `refused`.
+  const stop = room.on("change", ({ message }) => message && check());
   // The room's message can overtake what another tab has stored before it cancelled.
   addEventListener("storage", check);
   check();
+}
+
+/**
+ * Leaves operations in the outbox of another room, whose page sends them.
+ *
+ * @param {Operation[]} operations
+ * @param {Entry} entry
+ * @param {Session} session Of the room that has refused them.
+ */
+function forward(operations, entry, { room, me }) {
+  const target = openRoom(entry, { id: entry.participantId, name: me.name });
+  for (const { type, data } of operations) {
+    const [field, values] = [idFields[type], /** @type {Record<string, string>} */ (data)];
+    target.do(type, { ...values, [field]: copiedId(room.name, values[field]) });
+  }
+  target.close();
 }

@@ -22,10 +22,10 @@ import { names, words } from "./text.js";
  */
 
 /**
- * Of a line that comes back after a cancellation.
+ * Of a line that comes back after a cancellation, or moves from another cart.
  *
  * @typedef {object} Restored
- * @property {string} id Its earlier one. A cart takes each id once, however many people restore the line.
+ * @property {string} id Its `copiedId`. A cart takes each id once, however many people restore the line.
  * @property {string} [allergy] The marked note of its eater, if that is not the reader.
  */
 
@@ -105,6 +105,14 @@ export function itemOf(dish, choice) {
     ...(hasChoices(dish) ? { size, options: options.map(({ group, name }) => group ? { group, name } : name) } : {}),
   };
 }
+
+/**
+ * The id of a line that is copied from another room. The ids that a room creates are only unique in that room.
+ *
+ * @param {string} room
+ * @param {string} id
+ */
+export const copiedId = (room, id) => `${room}:${id}`.slice(-120);
 
 /** The dish of this name, if it can be ordered. @param {{ dishes: Dish[] }} menu @param {string} wanted */
 export const availableDish = ({ dishes }, wanted) => dishes.find(({ name, available }) => available && name === wanted);

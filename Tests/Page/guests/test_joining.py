@@ -83,6 +83,11 @@ def state(inn: Inn, order: str) -> tuple[str, list[str]]:
     return found["status"], sorted(f"{item['addedByName']}: {item['dishName']}" for item in found["items"])
 
 
+def quantities(inn: Inn, order: str) -> dict[str, list[int]]:
+    items = inn.ask("GET", f"/collaborative-orders/{order}")["items"]
+    return {one["dishName"]: [it["quantity"] for it in items if it["dishName"] == one["dishName"]] for one in items}
+
+
 def order_id(inn: Inn, one: Person) -> str:
     """That of the running order on somebody's page."""
     room = entry(one)["sessionId"]
@@ -100,6 +105,17 @@ def choose_alone(one: Person, family: Family, *dishes: str) -> str:
         one.add(dish)
         one.wait_for_dish(dish)
     return order_id(family.inn, one)
+
+
+def begin_move(one: Person, family: Family) -> HeldDishes:
+    """A second tab opens the family's order, and stalls while it moves the dishes."""
+    # Other tabs know a cart once it is stored, which a reload does at the latest.
+    one.open(one.page.url)
+    mover = HeldDishes(one.tab())
+    mover.page.goto(f"{family.menu}me?circle={family.id}")
+    mover.wait()
+    one.page.bring_to_front()
+    return mover
 
 
 def test_add_asks_also_if_the_family_has_begun_since_the_menu_was_opened(serve, person):
@@ -230,28 +246,40 @@ def test_two_tabs_move_each_dish_once(serve, person):
     for tab in tabs:
         tab.page.goto(f"{family.menu}me?circle={family.id}")
         tab.wait()
+    # The tabs share an outbox, so the second one may only have sent a dish of the first so far.
+    ravi.wait("Object.values(localStorage).filter((text) => text.includes('add_item')).length === 4")
     for tab in tabs:
         tab.release()
         tab.page.bring_to_front()
-        expect(idle(tab.page).locator(".toast")).to_have_text("Moved from your own cart: Lassi and Samosa")
-        expect(tab.page.locator("order-cart .item")).to_have_count(3)
+        expect(tab.page.locator(".toast")).to_have_text("Moved from your own cart: Lassi and Samosa")
+        expect(idle(tab.page).locator("order-cart .item")).to_have_count(3)
     assert state(inn, own)[0] == "cancelled"
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
 
 
-def test_a_dish_that_is_added_during_a_move_stays_in_its_cart(serve, person):
+def test_changes_to_a_cart_during_its_move_come_along(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    choose_alone(ravi, family, "Lassi", "Mutton Curry")
+    room, mover = family.order(), begin_move(ravi, family)
+    ravi.add("Samosa")
+    press(ravi.page, "One more: Lassi")
+    press(ravi.page, "One less: Mutton Curry")
+    idle(ravi.page).wait_for(state="attached")
+    mover.release()
+    until(lambda: mover.page.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
+
+
+def test_a_cart_that_is_placed_during_its_move_is_not_ordered_twice(serve, person):
     inn, ravi = Inn(serve), person("Ravi")
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
-    room, dishes = family.order(), HeldDishes(ravi.tab())
-    dishes.page.goto(f"{family.menu}me?circle={family.id}")
-    dishes.wait()
-    ravi.page.bring_to_front()
-    ravi.add("Samosa")
-    ravi.wait_for_dish("Samosa")
-    dishes.release()
-    until(lambda: ravi.page.evaluate("true") and state(inn, own) == ("active", ["Ravi: Samosa"]))
-    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
+    room, mover = family.order(), begin_move(ravi, family)
+    body = {"participantId": entry(ravi)["participantId"], "type": "finalize", "data": {}}
+    inn.ask("POST", f"/collaborative-orders/{own}/operations", body)
+    mover.release()
+    idle(mover.page).wait_for(state="attached")
+    assert (state(inn, own), state(inn, room)) == (("finalized", ["Ravi: Lassi"]), ("active", ["Asha: Dal"]))
 
 
 def test_an_older_tab_with_the_menu_adds_to_where_the_dishes_have_moved(serve, person):
@@ -270,23 +298,20 @@ def test_an_older_tab_with_the_menu_adds_to_where_the_dishes_have_moved(serve, p
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
 
 
-def test_dishes_that_reach_a_cart_after_its_move_follow_once(serve, person):
+def test_changes_that_reach_a_cart_after_its_move_follow_once(serve, person):
     inn, ravi = Inn(serve), person("Ravi")
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
-    room, own_url, mover, stalled = family.order(), ravi.page.url, HeldDishes(ravi.tab()), HeldDishes(ravi.page)
-    ravi.open(own_url)
-    mover.page.goto(f"{family.menu}me?circle={family.id}")
-    mover.wait()
-    ravi.page.bring_to_front()
+    room, own_url, stalled = family.order(), ravi.page.url, HeldDishes(ravi.page)
+    mover = begin_move(ravi, family)
     ravi.add("Samosa")
     stalled.wait()
+    ravi.page.get_by_role("button", name="One more: Lassi").first.click()
     mover.release()
     until(lambda: mover.page.evaluate("true") and state(inn, own)[0] == "cancelled")
     stalled.release()
     ravi.page.wait_for_url(mover.page.url)
-    ravi.wait_for_dish("Samosa")
-    assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
+    until(lambda: ravi.page.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
 
     ravi.page.get_by_role("button", name="One less: Samosa").first.click()
     until(lambda: ravi.page.evaluate("true") and len(state(inn, room)[1]) == 2)
