@@ -9,7 +9,7 @@ import { loaded, say } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
 import { words } from "../shared/text.js";
 import { begin, endings, pageOf, takeWish } from "./begin.js";
-import { movedTo } from "./moved.js";
+import { movedTo, recoverLateChanges } from "./moved.js";
 import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
 
@@ -58,7 +58,7 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   const { spoken, talks = false, ...wish } = takeWish();
   session.wantsToTalk = talks;
   const page = new OrderPage(session, menu, plan);
-  const granted = grant({ ...wish, again: takeDishes() }, page);
+  const granted = grant({ ...wish, again: takeDishes() }, page).then(() => pending(recoverLateChanges(session)));
   if ((code || entry.circle) && !session.table) {
     granted.then(async () => (await loaded(import("./bring.js")))?.bringAlong(session));
   }

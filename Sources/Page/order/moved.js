@@ -6,12 +6,12 @@
 
 import { copiedId } from "../shared/dishes.js";
 import { entryTo } from "../shared/entry.js";
+import { roomsWithOperations } from "../shared/remembered.js";
 import { openRoom } from "../shared/session.js";
 import { go } from "./begin.js";
 
 /**
- * @import { Operation } from "../client/stonepot.d.ts"
- * @import { Entry } from "../shared/entry.js"
+ * @import { Room } from "../client/stonepot.js"
  * @import { Session } from "../shared/session.js"
  */
 
@@ -24,20 +24,21 @@ export const movedTo = ({ room, entry }) =>
 
 /** Changes that have not reached this cart in time, such as those made offline, come along. @param {Session} session */
 export function redirectWhenMoved(session) {
-  const { restaurant, room, entry: { tenantId } } = session;
-  /** @type {Operation[]} */
-  const late = [];
-  room.on("refused", ({ operation, error }) => {
-    if (error.code === "order_cancelled" && operation.type in idFields) late.push(operation);
-  });
+  const { restaurant, room, me, entry: { tenantId } } = session;
+  const takeLateChanges = watchLateChanges(room);
   const check = async () => {
     const sessionId = movedTo(session);
     if (!sessionId) return;
     stop();
     removeEventListener("storage", check);
-    // This changes nothing, but is answered after all earlier operations.
-    if (room.pending.length > 0) await Promise.allSettled([room.do("join")]);
-    if (late.length > 0) forward(late, entryTo(sessionId, tenantId), session);
+    const late = await takeLateChanges();
+    if (late.length > 0) {
+      // They stay in its outbox, and the next page sends them.
+      const entry = entryTo(sessionId, tenantId);
+      const target = openRoom(entry, { id: entry.participantId, name: me.name });
+      for (const { type, data } of late) target.do(type, data);
+      target.close();
+    }
     go(restaurant, { sessionId, tenantId }, {}, true);
   };
   // The `change` of a refusal would come before its `refused`.
@@ -47,18 +48,33 @@ export function redirectWhenMoved(session) {
   check();
 }
 
-/**
- * Leaves operations in the outbox of another room, whose page sends them.
- *
- * @param {Operation[]} operations
- * @param {Entry} entry
- * @param {Session} session Of the room that has refused them.
- */
-function forward(operations, entry, { room, me }) {
-  const target = openRoom(entry, { id: entry.participantId, name: me.name });
-  for (const { type, data } of operations) {
-    const [field, values] = [idFields[type], /** @type {Record<string, string>} */ (data)];
-    target.do(type, { ...values, [field]: copiedId(room.name, values[field]) });
+/** Applies to this order what a closed tab has left in the outbox of a cart that has moved here. @param {Session} session */
+export async function recoverLateChanges({ room, me, entry: { sessionId, tenantId } }) {
+  for (const entry of roomsWithOperations().map((name) => entryTo(name, tenantId))) {
+    if (entry.movedTo !== sessionId) continue;
+    const cart = openRoom(entry, { id: entry.participantId, name: me.name });
+    for (const { type, data } of await watchLateChanges(cart)()) room.do(type, data);
+    cart.close();
   }
-  target.close();
+}
+
+/**
+ * Collects the changes to lines that a cart refuses because it is cancelled.
+ *
+ * @param {Room} room
+ * @returns A function that waits for all responses, and returns the changes for the copies of those lines.
+ */
+function watchLateChanges(room) {
+  /** @type {{ type: string, data: object }[]} */
+  const late = [];
+  room.on("refused", ({ operation: { type, data }, error }) => {
+    const [field, values] = [idFields[type], /** @type {Record<string, string>} */ (data)];
+    if (!field || error.code !== "order_cancelled") return;
+    late.push({ type, data: { ...values, [field]: copiedId(room.name, values[field]) } });
+  });
+  return async () => {
+    // This changes nothing, but is answered after all earlier operations.
+    if (room.pending.length > 0) await Promise.allSettled([room.do("join")]);
+    return late;
+  };
 }

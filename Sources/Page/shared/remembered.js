@@ -64,6 +64,11 @@ export const runningOrders = (tenant) =>
       .map(({ order }) => order).sort((a, b) => b.updatedAt - a.updatedAt)
   ) ?? [];
 
+/** The rooms in whose outboxes operations wait, each once. */
+export const roomsWithOperations = () => [
+  ...new Set(Object.keys(localStorage).flatMap((name) => name.match(/^stonepot:operation:([^:]+):/)?.[1] ?? [])),
+];
+
 /** The next page in this tab puts these dishes into a cart, at present prices. @param {Again[]} items */
 export const keepDishes = (items) => sessionStorage.setItem(keys.again, JSON.stringify({ items }));
 

@@ -320,6 +320,28 @@ def test_changes_that_reach_a_cart_after_its_move_follow_once(serve, person):
     expect(idle(ravi.page).locator("order-cart .item")).to_have_count(2)
 
 
+def test_changes_of_a_tab_that_was_closed_after_a_move_follow_with_the_next_visit(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi", "Mutton Curry")
+    # This tab hears nothing from its room any more.
+    ravi.page.route_web_socket("**/parties/**", lambda _: None)
+    room, other_tab = family.order(), ravi.tab()
+    ravi.page.reload()
+    expect(ravi.cart).to_contain_text("Lassi")
+    other_tab.goto(f"{family.menu}me?circle={family.id}")
+    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    idle(other_tab).wait_for(state="attached")
+    ravi.page.bring_to_front()
+    ravi.add("Samosa")
+    ravi.page.get_by_role("button", name="One less: Mutton Curry").first.click()
+    ravi.wait("Object.keys(localStorage).filter((key) => key.includes(':operation:')).length === 2")
+    ravi.page.goto(f"{inn.server.url}/healthz")
+    until(lambda: other_tab.evaluate("Object.values(localStorage).some((text) => text.includes('remove_item'))"))
+    other_tab.reload()
+    until(lambda: other_tab.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [1], "Samosa": [1]})
+
+
 def test_a_locked_cart_is_not_offered_for_a_dish(serve, person):
     inn, ravi = Inn(serve), person("Ravi")
     family = Family(inn, ravi)
