@@ -39,7 +39,18 @@ export const orderFiles = [
   "words/en/order",
 ];
 
-/** Loads files before they are needed. Errors are shown when they are. @param {string[]} files */
-export const preload = (files) => Promise.allSettled(files.map((name) => import(`../${name}.js`)));
+/**
+ * Loads files before they are needed. Errors are shown when they are.
+ *
+ * Older WebKit can crash if it imports several modules at once that share imports (https://bugs.webkit.org/show_bug.cgi?id=258540).
+ * It is recognized by its lack of `modulepreload`, and only gets the files into its cache.
+ *
+ * @param {string[]} files
+ */
+export function preload(files) {
+  const mayImport = document.createElement("link").relList.supports("modulepreload");
+  const urls = files.map((name) => new URL(`../${name}.js`, import.meta.url).href);
+  return Promise.allSettled(urls.map((url) => mayImport ? import(url) : fetch(url).then((file) => file.blob())));
+}
 
 export const loadOrder = () => preload(orderFiles);

@@ -14,7 +14,7 @@ from selenium.webdriver.common.utils import is_connectable
 from selenium.webdriver.remote.client_config import ClientConfig
 from selenium.webdriver.support.wait import WebDriverWait
 
-from blackbox import free_port, until
+from blackbox import Tunnel, free_port, until
 
 CONDA = Path(sys.prefix, "firefox/bin")
 MINI_BROWSER = next(Path("/usr/lib").glob("*/webkit2gtk-*/MiniBrowser"), None)
@@ -102,3 +102,13 @@ def test_a_typed_order_reaches_the_desk_and_its_ticket(server, engine):
     engine.press("More")
     engine.press("ticket")
     assert "allergic to nuts" in until(lambda: engine.execute_script("return window.paper"))
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning:selenium")
+def test_an_order_opens_if_its_scripts_arrive_out_of_order(server, engine):
+    server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"})
+    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [DISH]})
+    tunnel = Tunnel(server.port)
+    tunnel.delays = {b"/order/moved.js HTTP": 0.3, b"/order/page.js HTTP": 0.6, b"/shared/region.js HTTP": 1.5}
+    engine.get(server.ask("PUT", "/v1/tenants/inn/tables/1")["url"].replace(server.url, tunnel.url))
+    until(lambda: engine.find_elements("css selector", "order-cart"))

@@ -14,6 +14,8 @@ class Tunnel:
     def __init__(self, *targets: int, port: int | None = None, delay: float = 0) -> None:
         self.targets, self.port, self.delay = targets, port or free_port(), delay
         self.url = f"http://127.0.0.1:{self.port}"
+        # Further seconds for data that contains a key, such as a request's path.
+        self.delays: dict[bytes, float] = {}
         self.is_open = threading.Event()
         self.is_open.set()
         self.listener = socket.create_server(("127.0.0.1", self.port))
@@ -40,7 +42,7 @@ class Tunnel:
             sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             try:
                 while data := source.recv(1 << 16):
-                    time.sleep(self.delay)
+                    time.sleep(self.delay + sum(seconds for key, seconds in self.delays.items() if key in data))
                     self.is_open.wait()
                     sink.sendall(data)
             finally:
