@@ -66,13 +66,18 @@ def engine(request, tmp_path):
             os.killpg(driver.pid, signal.SIGTERM)
 
 
+@pytest.fixture
+def table_url(server):
+    server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"})
+    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [DISH]})
+    return server.ask("PUT", "/v1/tenants/inn/tables/1")["url"]
+
+
 @pytest.mark.filterwarnings("ignore::DeprecationWarning:selenium")
 @pytest.mark.long
-def test_a_typed_order_reaches_the_desk_and_its_ticket(server, engine):
-    server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"})
+def test_a_typed_order_reaches_the_desk_and_its_ticket(server, table_url, engine):
     server.ask("PATCH", "/v1/tenants/inn/settings", {"colour": "#ffff00"})
-    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [DISH]})
-    engine.get(server.ask("PUT", "/v1/tenants/inn/tables/1")["url"])
+    engine.get(table_url)
     engine.find(".dish", "Allergens: milk")
     assert "250, 246, 241" in engine.find("body").value_of_css_property("background-color")
     until(lambda: engine.execute_script("return document.querySelector('.sign-microphone use').getBBox().width"))
@@ -105,10 +110,8 @@ def test_a_typed_order_reaches_the_desk_and_its_ticket(server, engine):
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning:selenium")
-def test_an_order_opens_if_its_scripts_arrive_out_of_order(server, engine):
-    server.ask("PUT", "/v1/tenants/inn", {"name": "The Inn", "guests": "anybody"})
-    server.ask("PUT", "/v1/tenants/inn/menu", {"dishes": [DISH]})
+def test_an_order_opens_if_its_scripts_arrive_out_of_order(server, table_url, engine):
     tunnel = Tunnel(server.port)
     tunnel.delays = {b"/order/moved.js HTTP": 0.3, b"/order/page.js HTTP": 0.6, b"/shared/region.js HTTP": 1.5}
-    engine.get(server.ask("PUT", "/v1/tenants/inn/tables/1")["url"].replace(server.url, tunnel.url))
+    engine.get(table_url.replace(server.url, tunnel.url))
     until(lambda: engine.find_elements("css selector", "order-cart"))
