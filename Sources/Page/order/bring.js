@@ -7,39 +7,34 @@
 import { orderAgain } from "../shared/choose-dish.js";
 import { copiedId, dishNames } from "../shared/dishes.js";
 import { button, make, pending } from "../shared/dom.js";
-import { entryTo, keep, tableOf } from "../shared/entry.js";
+import { entryTo, keep } from "../shared/entry.js";
 import { runningOrders } from "../shared/remembered.js";
 import { openRoom, whyNot } from "../shared/session.js";
 import { attempt, say } from "../shared/sheet.js";
 import { words } from "../shared/text.js";
+import { ownDishes, synchronize } from "./moved.js";
 
 /**
  * @import { Item, Order, RoomError } from "../client/stonepot.d.ts"
- * @import { Room } from "../client/stonepot.js"
  * @import { Entry } from "../shared/entry.js"
  * @import { Session } from "../shared/session.js"
  */
 
-/** @param {Order | null} order @returns {readonly Item[]} None unless it is an open cart of one person. */
-const ownDishes = (order) => order?.status === "active" && order.participants.length === 1 ? order.items : [];
-
 /**
- * Moves the dishes of the reader's own cart into this order. If that is meant to be apart, or for later, it only offers to.
+ * Moves the dishes of the reader's own cart into this order. If the cart is meant to be apart or for later, or its dishes
+ * were copied into another order, it only offers to.
  *
+ * @param {Order} cart
  * @param {Session} session
  */
-export async function bringAlong(session) {
+export async function bringAlong(cart, session) {
   const { tenant } = session.restaurant;
-  const cart = runningOrders(tenant).find((order) =>
-    order.sessionId !== session.entry.sessionId && ownDishes(order).length > 0 && !tableOf(order.sessionId) &&
-    !entryTo(order.sessionId, tenant).circle
-  );
-  if (!cart) return;
   await session.whenKnown();
   if (session.room.order?.status !== "active" || session.isOwnCart) return;
   const entry = entryTo(cart.sessionId, tenant);
   const act = () => attempt(() => pending(move(entry, session)));
-  if (entry.isSeparate || cart.deadline || cart.fulfilment?.wantedAt) return offerInBar(cart, act);
+  const isElsewhere = entry.movingTo && entry.movingTo !== session.entry.sessionId;
+  if (entry.isSeparate || isElsewhere || cart.deadline || cart.fulfilment?.wantedAt) return offerInBar(cart, act);
   await act();
   // Until here a reload goes on with the move; from here on, what is left is only offered.
   // The entry of an ended cart is not written again, because that could overwrite another tab's `movedTo`.
@@ -61,13 +56,17 @@ function offerInBar(cart, act) {
 
 /** A dish leaves its cart only after this order has it. @param {Entry} entry @param {Session} session */
 async function move(entry, session) {
-  const room = openRoom(entry, { id: entry.participantId, name: session.me.name });
+  const room = openRoom(entry);
   try {
     // What the browser remembers may have been placed or joined since.
-    const items = await isCurrent(room) ? ownDishes(room.order) : [];
+    const items = await synchronize(room) ? ownDishes(room.order) : [];
     if (items.length === 0 || !await session.enter()) return;
+    keep({ ...entryTo(entry.sessionId, entry.tenantId), movingTo: session.entry.sessionId });
     const moved = await copy(items, room.name, session);
-    if (moved.length < items.length) return void await Promise.all(moved.map(({ id }) => room.removeItem(id)));
+    const isJoined = room.order?.status === "active" && room.order.participants.length > 1;
+    if (isJoined || moved.length < items.length) {
+      return void await Promise.all(moved.map(({ id }) => room.removeItem(id)));
+    }
     keep({ ...entryTo(entry.sessionId, entry.tenantId), movedTo: session.entry.sessionId });
     // Meanwhile another tab may have finished the same move, placed the cart, or changed it.
     const refusal = await room.do("cancel").then(() => undefined, (/** @type {RoomError} */ error) => error);
@@ -83,33 +82,43 @@ async function move(entry, session) {
 /** @param {Item} item */
 const asRemoved = (item) => ({ ...item, quantity: 0 });
 
-/** The lines that are new, gone, or have another quantity. @param {readonly Item[]} before @param {readonly Item[]} after */
+/** What a voice agent can change in a line, apart from its quantity. @param {Item} item */
+const choiceOf = ({ size, options = [], customization = "" }) => ({ size, options, customization });
+
+/** @param {Item} one @param {Item} other */
+const hasSameChoice = (one, other) => JSON.stringify(choiceOf(one)) === JSON.stringify(choiceOf(other));
+
+/** The lines that are new, changed or gone. @param {readonly Item[]} before @param {readonly Item[]} after */
 const changes = (before, after) => [
-  ...after.filter((item) => !before.some(({ id, quantity }) => id === item.id && quantity === item.quantity)),
+  ...after.filter((item) =>
+    !before.some((old) => old.id === item.id && old.quantity === item.quantity && hasSameChoice(old, item))
+  ),
   ...before.filter((item) => !after.some(({ id }) => id === item.id)).map(asRemoved),
 ];
 
 /**
- * Adds lines of another room to this order. A line that it has from an earlier attempt only gets the quantity.
+ * Adds lines of another room to this order. A line that it has from an earlier attempt is updated.
  *
  * @param {readonly Item[]} items
  * @param {string} from The other room.
  * @param {Session} session
  * @returns {Promise<Item[]>} Those that were added, or are there already.
  */
-function copy(items, from, session) {
-  const lines = items.map((item) => ({ ...item, restored: { id: copiedId(from, item.id) } }));
-  for (const { restored, quantity } of lines) {
-    const known = session.mine.find(({ id }) => id === restored.id);
-    if (known && known.quantity !== quantity) session.room.setQuantity(known.id, quantity);
+async function copy(items, from, session) {
+  const [updates, missing] = /** @type {[Promise<Item[]>[], Item[]]} */ ([[], []]);
+  for (const item of items) {
+    const known = session.mine.find(({ id }) => id === copiedId(from, item.id));
+    // An update that changes nothing is sent, too: the line may be pending, or known only from the browser's storage.
+    if (known) updates.push(update(known, item, session).then(() => [item], () => []));
+    else if (item.quantity > 0) missing.push(item);
   }
-  return orderAgain(lines.filter(({ quantity }) => quantity > 0), session);
+  const lines = missing.map((item) => ({ ...item, restored: { id: copiedId(from, item.id) } }));
+  return (await Promise.all([...updates, orderAgain(lines, session)])).flat();
 }
 
-/**
- * Waits for the server's state, by an operation that changes nothing for a host.
- *
- * @param {Room} room
- * @returns {Promise<boolean>} False if the order has ended, or the reader is not in it.
- */
-const isCurrent = (room) => room.do("ready", { ready: false }).then(() => true, () => false);
+/** Makes a copy equal to its original. The session shows a refusal. @param {Item} line @param {Item} original @param {Session} session */
+function update(line, original, { room }) {
+  const { quantity, price } = original;
+  if (quantity === 0 || hasSameChoice(line, original)) return room.setQuantity(line.id, quantity);
+  return room.do("update_item", { itemId: line.id, quantity, price, ...choiceOf(original) });
+}

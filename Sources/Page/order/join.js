@@ -9,7 +9,7 @@ import { loaded, say } from "../shared/sheet.js";
 import { steadyUnderFinger } from "../shared/steady.js";
 import { words } from "../shared/text.js";
 import { begin, endings, pageOf, takeWish } from "./begin.js";
-import { movedTo, recoverLateChanges } from "./moved.js";
+import { cartToMove, movedTo, recoverLateChanges } from "./moved.js";
 import { preload } from "./open.js";
 import { OrderPage } from "./page.js";
 
@@ -59,9 +59,10 @@ export async function join(restaurant, menu, plan, { room = "", code }) {
   session.wantsToTalk = talks;
   const page = new OrderPage(session, menu, plan);
   const granted = grant({ ...wish, again: takeDishes() }, page).then(() => pending(recoverLateChanges(session)));
-  if ((code || entry.circle) && !session.table) {
-    granted.then(async () => (await loaded(import("./bring.js")))?.bringAlong(session));
-  }
+  granted.then(async () => {
+    const cart = cartToMove(session, Boolean(code || entry.circle));
+    if (cart) (await loaded(import("./bring.js")))?.bringAlong(cart, session);
+  });
   // An order that begins here has an empty room, too.
   if (restaurant.payments && !code && !wish.first && !session.table) {
     const stop = session.room.on("change", async ({ message }) => {

@@ -37,6 +37,7 @@ export { guest };
  * @property {string} [memberId] Their membership, with which the server keeps their dietary note.
  * @property {string} [circleName] What the people are called whose order they have opened.
  * @property {boolean} [isSeparate] Whether its dishes stay in it when the reader opens an order with others.
+ * @property {string} [movingTo] The room into which its dishes were last copied for a move.
  * @property {string} [movedTo] The room into which its dishes were moved, which has ended it.
  * @property {string} [guest] The secret of the device from which it was taken over.
  */

@@ -36,8 +36,11 @@ class PageRoom extends Room {
   }
 }
 
-/** Connects to the room of a place. @param {Entry} entry @param {{ id: string, name?: string }} participant */
-export function openRoom(entry, participant) {
+/** @param {Entry} entry @returns {{ id: string, name?: string }} */
+const participantOf = (entry) => ({ id: entry.participantId, name: ownName() });
+
+/** Connects to the room of a place. @param {Entry} entry */
+export function openRoom(entry, participant = participantOf(entry)) {
   const url = new URL(entry.roomUrl, location.href);
   url.search = withAffinity("");
   return new PageRoom(url, { participant, token: () => token(entry) });
@@ -76,8 +79,7 @@ export class Session {
     this.absent = [];
     /** A circle of the reader's that orders beside their own cart. @type {{ text: string, join: () => void } | undefined} */
     this.familyOrder = undefined;
-    /** @type {{ id: string, name?: string }} */
-    this.me = { id: entry.participantId, name: ownName() };
+    this.me = participantOf(entry);
     this.room = openRoom(entry, this.me);
     this.dietaryNote = new DietaryNote(restaurant.tenant, this.room, entry);
     pending(this.whenKnown());
