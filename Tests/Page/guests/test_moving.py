@@ -1,6 +1,7 @@
 """Dishes that were chosen alone move into an order with others."""
 
 import json
+from collections.abc import Callable
 
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
@@ -18,6 +19,11 @@ Storage.prototype.setItem = function (key, value) {
   else write();
 };
 """
+
+
+def until_routed(page: Page, condition: Callable[[], object]) -> None:
+    """Routes only run during a call to the browser. Unlike `evaluate`, this one survives a navigation."""
+    until(lambda: page.wait_for_timeout(1) or condition())
 
 
 class HeldDishes:
@@ -40,8 +46,7 @@ class HeldDishes:
         route.on_message(send)
 
     def wait(self) -> None:
-        # Routes only run during a call to the browser. Unlike `evaluate`, this one survives a navigation.
-        until(lambda: self.page.wait_for_timeout(1) or self.held)
+        until_routed(self.page, lambda: self.held)
 
     def release(self) -> None:
         self.is_released = True
@@ -96,7 +101,7 @@ def test_an_order_on_ones_own_stays_apart_until_its_dishes_are_moved(serve, pers
     expect(ravi.page.locator(".now")).to_contain_text("In your own cart: Lassi")
     assert (state(inn, room), state(inn, own)) == (("active", ["Asha: Dal"]), ("active", ["Ravi: Lassi"]))
     press(ravi.page, "Move here")
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
 
 
@@ -114,7 +119,7 @@ def test_dishes_come_along_once_by_each_way(serve, person, way):
         ravi.open(ravi.page.url if way == "bar" else family.menu)
         press(ravi.page, "Join order")
     expect(ravi.page.locator(".toast")).to_have_text("Moved from your own cart: Lassi and Samosa")
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     ravi.open(ravi.page.url)
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
 
@@ -203,7 +208,7 @@ def test_a_move_goes_on_after_a_reload(serve, person, way):
     dishes.wait()
     dishes.held, dishes.is_released = [], True
     ravi.page.reload()
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi", "Ravi: Samosa"])
     expect(idle(ravi.page).locator("order-cart .item")).to_have_count(3)
 
@@ -219,11 +224,11 @@ def test_a_dish_that_sells_out_after_it_was_copied_leaves_its_cart(serve, person
     [(server, _), *_] = dishes.held
     server.on_message(lambda _: None)
     dishes.release()
-    until(lambda: ravi.page.evaluate("true") and len(state(inn, room)[1]) == 2)
+    until_routed(ravi.page, lambda: len(state(inn, room)[1]) == 2)
     ravi.page.goto(f"{inn.server.url}/healthz")
     inn.ask("PATCH", "/menu/dishes/Lassi", {"available": False})
     ravi.page.goto(shared)
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
 
 
@@ -236,7 +241,7 @@ def test_a_line_comes_along_also_if_the_order_has_one_with_its_id(serve, person)
     room = family.order()
     family.do("add_item", id="line-1", dishName="Samosa", quantity=1)
     ravi.page.goto(f"{family.menu}me?circle={family.id}")
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     assert state(inn, room)[1] == ["Asha: Dal", "Asha: Samosa", "Ravi: Lassi", "Ravi: Samosa"]
 
 
@@ -269,7 +274,7 @@ def test_changes_to_a_cart_during_its_move_come_along(serve, person):
     press(ravi.page, "One less: Mutton Curry")
     idle(ravi.page).wait_for(state="attached")
     mover.release()
-    until(lambda: mover.page.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
+    until_routed(mover.page, lambda: quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
 
 
 @pytest.mark.parametrize("change", [{"customization": "no ice"}, {"size": "Large", "price": 90}], ids=["note", "size"])
@@ -284,7 +289,7 @@ def test_a_line_that_is_edited_during_a_move_comes_along(serve, person, change):
     room, mover = family.order(), begin_move(ravi, family)
     operate(inn, ravi, own, "update_item", itemId="line-1", **change)
     mover.release()
-    until(lambda: mover.page.evaluate("true") and change.items() <= lines(inn, room)[-1].items())
+    until_routed(mover.page, lambda: change.items() <= lines(inn, room)[-1].items())
     assert quantities(inn, room) == {"Dal": [1, 1], "Lassi": [1]}
 
 
@@ -296,9 +301,9 @@ def test_a_cart_that_somebody_joins_during_its_move_stays_open(serve, person):
     meera.open(inn.ask("POST", f"/collaborative-orders/{own}/invitations", {})["url"])
     meera.add("Samosa")
     meera.introduce()
-    until(lambda: mover.page.evaluate("true") and len(lines(inn, own)) == 2)
+    until_routed(mover.page, lambda: len(lines(inn, own)) == 2)
     mover.release()
-    until(lambda: mover.page.evaluate("true") and state(inn, own) == ("active", ["Meera: Samosa"]))
+    until_routed(mover.page, lambda: state(inn, own) == ("active", ["Meera: Samosa"]))
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
 
 
@@ -352,13 +357,13 @@ def test_changes_that_reach_a_cart_after_its_move_follow_once(serve, person):
     stalled.wait()
     ravi.page.get_by_role("button", name="One more: Lassi").first.click()
     mover.release()
-    until(lambda: mover.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(mover.page, lambda: state(inn, own)[0] == "cancelled")
     stalled.release()
     ravi.page.wait_for_url(mover.page.url)
-    until(lambda: ravi.page.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
+    until_routed(ravi.page, lambda: quantities(inn, room) == {"Dal": [1], "Lassi": [2], "Samosa": [1]})
 
     ravi.page.get_by_role("button", name="One less: Samosa").first.click()
-    until(lambda: ravi.page.evaluate("true") and len(state(inn, room)[1]) == 2)
+    until_routed(ravi.page, lambda: len(state(inn, room)[1]) == 2)
     ravi.page.goto(own_url, wait_until="commit")
     ravi.page.wait_for_url(mover.page.url)
     expect(idle(ravi.page).locator("order-cart .item")).to_have_count(2)
@@ -374,7 +379,7 @@ def test_changes_of_a_tab_that_was_closed_after_a_move_follow_with_the_next_visi
     ravi.page.reload()
     expect(ravi.cart).to_contain_text("Lassi")
     other_tab.goto(f"{family.menu}me?circle={family.id}")
-    until(lambda: ravi.page.evaluate("true") and state(inn, own)[0] == "cancelled")
+    until_routed(ravi.page, lambda: state(inn, own)[0] == "cancelled")
     idle(other_tab).wait_for(state="attached")
     ravi.page.bring_to_front()
     ravi.add("Samosa")
@@ -383,7 +388,7 @@ def test_changes_of_a_tab_that_was_closed_after_a_move_follow_with_the_next_visi
     ravi.page.goto(f"{inn.server.url}/healthz")
     until(lambda: other_tab.evaluate("Object.values(localStorage).some((text) => text.includes('remove_item'))"))
     other_tab.reload()
-    until(lambda: other_tab.evaluate("true") and quantities(inn, room) == {"Dal": [1], "Lassi": [1], "Samosa": [1]})
+    until_routed(other_tab, lambda: quantities(inn, room) == {"Dal": [1], "Lassi": [1], "Samosa": [1]})
 
 
 def test_a_dish_that_is_refused_stays_in_its_own_cart(serve, person):
@@ -394,7 +399,7 @@ def test_a_dish_that_is_refused_stays_in_its_own_cart(serve, person):
     family.do("set_limits", maxPerPerson=250)
     ravi.page.goto(f"{family.menu}me?circle={family.id}")
     expect(ravi.page.locator(".toast")).to_contain_text("over the limit")
-    until(lambda: ravi.page.evaluate("true") and state(inn, own) == ("active", ["Ravi: Mutton Curry"]))
+    until_routed(ravi.page, lambda: state(inn, own) == ("active", ["Ravi: Mutton Curry"]))
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
 
 
