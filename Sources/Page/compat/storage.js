@@ -38,12 +38,31 @@ const methods = {
   },
 };
 
+/** A stored order is only a cache of its room, and a regular guest fills the storage with them. */
+function evictOldOrders() {
+  for (const key of Object.keys(localStorage).filter((key) => key.startsWith(`${prefix}order:`))) {
+    const updatedAt = readStorage(() => JSON.parse(localStorage[key]).order.updatedAt) ?? 0;
+    if (Date.now() - updatedAt > 24 * 3600_000) localStorage.removeItem(key);
+  }
+}
+
+/** @param {Storage} storage @throws If it has no room for a small order. */
+function probe(storage) {
+  storage.setItem(prefix, " ".repeat(4500));
+  storage.removeItem(prefix);
+}
+
+try {
+  probe(localStorage);
+} catch {
+  readStorage(evictOldOrders);
+}
+
 for (const name of /** @type {const} */ (["localStorage", "sessionStorage"])) {
   let storage;
   try {
     storage = window[name];
-    storage.setItem(prefix, " ".repeat(4500));
-    storage.removeItem(prefix);
+    probe(storage);
   } catch {
     const readable = Object.entries(storage ?? {}).filter(([key]) =>
       !isKept || /^stonepot:(guest|name|entry)/.test(key)
