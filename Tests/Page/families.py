@@ -31,12 +31,25 @@ class Family:
         return self.seat["sessionId"]
 
     def do(self, kind: str, **data: object) -> None:
-        body = {"participantId": self.seat["participantId"], "type": kind, "data": data}
-        self.inn.ask("POST", f"/collaborative-orders/{self.seat['sessionId']}/operations", body)
+        operate(self.inn, self.seat, self.seat["sessionId"], kind, **data)
+
+
+def operate(inn: Inn, seat: dict, order: str, kind: str, **data: object) -> None:
+    """Sends an operation over HTTP, as the participant with that seat."""
+    body = {"participantId": seat["participantId"], "type": kind, "data": data}
+    inn.ask("POST", f"/collaborative-orders/{order}/operations", body)
+
+
+def invitation_url(inn: Inn, order: str) -> str:
+    return inn.ask("POST", f"/collaborative-orders/{order}/invitations", {})["url"]
+
+
+def read_order(inn: Inn, order: str) -> dict:
+    return inn.ask("GET", f"/collaborative-orders/{order}")
 
 
 def state(inn: Inn, order: str) -> tuple[str, list[str]]:
-    found = inn.ask("GET", f"/collaborative-orders/{order}")
+    found = read_order(inn, order)
     return found["status"], sorted(f"{item['addedByName']}: {item['dishName']}" for item in found["items"])
 
 

@@ -39,8 +39,11 @@ export async function bringAlong(cart, session) {
   // Until here a reload goes on with the move; from here on, what is left is only offered.
   // The entry of an ended cart is not written again, because that could overwrite another tab's `movedTo`.
   const isLeft = runningOrders(tenant).some(({ sessionId }) => sessionId === cart.sessionId);
-  if (isLeft) keep({ ...entryTo(cart.sessionId, tenant), isSeparate: true });
+  if (isLeft) updateEntry(entry, { isSeparate: true });
 }
+
+/** Reads it again, because another tab may have written it. @param {Entry} entry @param {Partial<Entry>} changes */
+const updateEntry = ({ sessionId, tenantId }, changes) => keep({ ...entryTo(sessionId, tenantId), ...changes });
 
 /** It stays there, so that the dishes are not forgotten. @param {Order} cart @param {() => unknown} act */
 function offerInBar(cart, act) {
@@ -61,13 +64,13 @@ async function move(entry, session) {
     // What the browser remembers may have been placed or joined since.
     const items = await synchronize(room) ? ownDishes(room.order) : [];
     if (items.length === 0 || !await session.enter()) return;
-    keep({ ...entryTo(entry.sessionId, entry.tenantId), movingTo: session.entry.sessionId });
+    updateEntry(entry, { movingTo: session.entry.sessionId });
     const moved = await copy(items, room.name, session);
     const isJoined = room.order?.status === "active" && room.order.participants.length > 1;
     if (isJoined || moved.length < items.length) {
       return void await Promise.all(moved.map(({ id }) => room.removeItem(id)));
     }
-    keep({ ...entryTo(entry.sessionId, entry.tenantId), movedTo: session.entry.sessionId });
+    updateEntry(entry, { movedTo: session.entry.sessionId });
     // Meanwhile another tab may have finished the same move, placed the cart, or changed it.
     const refusal = await room.do("cancel").then(() => undefined, (/** @type {RoomError} */ error) => error);
     if (refusal?.code === "order_finalized") return void await copy(moved.map(asRemoved), room.name, session);

@@ -122,9 +122,10 @@ export async function enter(asked, tenant, secret) {
 
 /** @param {Entry} entry */
 export function keep(entry) {
-  // Keep the invitation of an earlier visit.
-  const { invitation, circle, circleName } = entryTo(entry.sessionId, entry.tenantId);
-  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify({ invitation, circle, circleName, ...entry }));
+  // These are about the order, so they still hold for a new place in it.
+  const { invitation, circle, circleName, isSeparate, movingTo, movedTo } = entryTo(entry.sessionId, entry.tenantId);
+  const merged = { invitation, circle, circleName, isSeparate, movingTo, movedTo, ...entry };
+  localStorage.setItem(keys.entry(entry.sessionId), JSON.stringify(merged));
 }
 
 /**

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
 from conftest import Person, idle, more, press, until
-from families import Family, order_id, state
+from families import Family, invitation_url, operate, order_id, read_order, state
 from inn import Inn, entry
 
 # Browsers pass a write to other tabs asynchronously. This delays that of a move until `writeMove()`.
@@ -54,18 +54,8 @@ class HeldDishes:
             server.send(message)
 
 
-def operate(inn: Inn, one: Person, order: str, kind: str, **data: object) -> None:
-    """Sends an operation beside the page, as the participant whom it shows."""
-    body = {"participantId": entry(one)["participantId"], "type": kind, "data": data}
-    inn.ask("POST", f"/collaborative-orders/{order}/operations", body)
-
-
-def lines(inn: Inn, order: str) -> list[dict]:
-    return inn.ask("GET", f"/collaborative-orders/{order}")["items"]
-
-
 def quantities(inn: Inn, order: str) -> dict[str, list[int]]:
-    items = lines(inn, order)
+    items = read_order(inn, order)["items"]
     return {one["dishName"]: [it["quantity"] for it in items if it["dishName"] == one["dishName"]] for one in items}
 
 
@@ -114,7 +104,7 @@ def test_dishes_come_along_once_by_each_way(serve, person, way):
     if way == "notification":
         ravi.page.goto(f"{family.menu}me?circle={family.id}")
     elif way == "link":
-        ravi.page.goto(inn.ask("POST", f"/collaborative-orders/{room}/invitations", {})["url"])
+        ravi.page.goto(invitation_url(inn, room))
     else:
         ravi.open(ravi.page.url if way == "bar" else family.menu)
         press(ravi.page, "Join order")
@@ -143,12 +133,25 @@ def test_a_cart_to_which_others_are_invited_stays(serve, person):
         expect(ravi.cart).to_contain_text("Lassi")
 
 
+def test_a_cart_stays_also_after_its_host_has_tried_its_invitation(serve, person):
+    inn, ravi = Inn(serve), person("Ravi")
+    family = Family(inn, ravi)
+    own = choose_alone(ravi, family, "Lassi")
+    more(ravi.page, "Invite")
+    ravi.page.locator(".link").wait_for()
+    ravi.open(entry(ravi)["invitation"]["url"])
+    ravi.wait_for_dish("Lassi")
+    ravi.open(invitation_url(inn, family.order()))
+    expect(ravi.page.locator(".now")).to_contain_text("In your own cart: Lassi")
+    assert state(inn, own) == ("active", ["Ravi: Lassi"])
+
+
 def test_an_order_that_the_others_have_left_is_not_moved_into_another(serve, person):
     inn, ravi = Inn(serve), person("Ravi")
     families, rooms, urls = [Family(inn, ravi), Family(inn)], [], []
     for family, dish in zip(families, ["Lassi", "Samosa"], strict=True):
         rooms.append(family.order())
-        ravi.open(inn.ask("POST", f"/collaborative-orders/{rooms[-1]}/invitations", {})["url"])
+        ravi.open(invitation_url(inn, rooms[-1]))
         ravi.add(dish)
         ravi.wait_for_dish(dish)
         urls.append(ravi.page.url)
@@ -202,7 +205,7 @@ def test_a_move_goes_on_after_a_reload(serve, person, way):
     own = choose_alone(ravi, family, "Lassi", "Samosa")
     room, dishes = family.order(), HeldDishes(ravi.page)
     if way == "link":
-        ravi.page.goto(inn.ask("POST", f"/collaborative-orders/{room}/invitations", {})["url"])
+        ravi.page.goto(invitation_url(inn, room))
     else:
         ravi.page.goto(f"{family.menu}me?circle={family.id}")
     dishes.wait()
@@ -236,7 +239,7 @@ def test_a_line_comes_along_also_if_the_order_has_one_with_its_id(serve, person)
     inn, ravi = Inn(serve), person("Ravi")
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
-    operate(inn, ravi, own, "add_item", id="line-1", dishName="Samosa", quantity=1)
+    operate(inn, entry(ravi), own, "add_item", id="line-1", dishName="Samosa", quantity=1)
     ravi.wait_for_dish("Samosa")
     room = family.order()
     family.do("add_item", id="line-1", dishName="Samosa", quantity=1)
@@ -285,11 +288,11 @@ def test_a_line_that_is_edited_during_a_move_comes_along(serve, person, change):
     dishes = [{"name": "Dal", "price": 200}, {"name": "Lassi", "sizes": sizes}]
     inn.ask("PUT", "/menu", {"dishes": [{"id": dish["name"], "type": "veg", **dish} for dish in dishes]})
     own = choose_alone(ravi, family, "Dal")
-    operate(inn, ravi, own, "add_item", id="line-1", dishName="Lassi", size="Small", quantity=1)
+    operate(inn, entry(ravi), own, "add_item", id="line-1", dishName="Lassi", size="Small", quantity=1)
     room, mover = family.order(), begin_move(ravi, family)
-    operate(inn, ravi, own, "update_item", itemId="line-1", **change)
+    operate(inn, entry(ravi), own, "update_item", itemId="line-1", **change)
     mover.release()
-    until_routed(mover.page, lambda: change.items() <= lines(inn, room)[-1].items())
+    until_routed(mover.page, lambda: change.items() <= read_order(inn, room)["items"][-1].items())
     assert quantities(inn, room) == {"Dal": [1, 1], "Lassi": [1]}
 
 
@@ -298,10 +301,10 @@ def test_a_cart_that_somebody_joins_during_its_move_stays_open(serve, person):
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
     room, mover = family.order(), begin_move(ravi, family)
-    meera.open(inn.ask("POST", f"/collaborative-orders/{own}/invitations", {})["url"])
+    meera.open(invitation_url(inn, own))
     meera.add("Samosa")
     meera.introduce()
-    until_routed(mover.page, lambda: len(lines(inn, own)) == 2)
+    until_routed(mover.page, lambda: len(read_order(inn, own)["items"]) == 2)
     mover.release()
     until_routed(mover.page, lambda: state(inn, own) == ("active", ["Meera: Samosa"]))
     assert state(inn, room) == ("active", ["Asha: Dal", "Ravi: Lassi"])
@@ -315,7 +318,7 @@ def test_an_interrupted_move_is_only_offered_to_another_order(serve, person):
     begin_move(ravi, family).page.close()
     ravi.wait("Object.values(localStorage).some((text) => text.includes('add_item'))")
     room = friends.order()
-    ravi.open(inn.ask("POST", f"/collaborative-orders/{room}/invitations", {})["url"])
+    ravi.open(invitation_url(inn, room))
     expect(ravi.page.locator(".now")).to_contain_text("In your own cart: Lassi")
     assert (state(inn, own), state(inn, room)) == (("active", ["Ravi: Lassi"]), ("active", ["Asha: Dal"]))
 
@@ -325,7 +328,7 @@ def test_a_cart_that_is_placed_during_its_move_is_not_ordered_twice(serve, perso
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
     room, mover = family.order(), begin_move(ravi, family)
-    operate(inn, ravi, own, "finalize")
+    operate(inn, entry(ravi), own, "finalize")
     mover.release()
     idle(mover.page).wait_for(state="attached")
     assert (state(inn, own), state(inn, room)) == (("finalized", ["Ravi: Lassi"]), ("active", ["Asha: Dal"]))
@@ -408,9 +411,8 @@ def test_a_cart_that_was_placed_elsewhere_does_not_come_along(serve, person):
     family = Family(inn, ravi)
     own = choose_alone(ravi, family, "Lassi")
     seat = entry(ravi)
-    finalize = {"participantId": seat["participantId"], "type": "finalize", "data": {}}
     ravi.open(family.menu)
-    inn.ask("POST", f"/collaborative-orders/{own}/operations", finalize)
+    operate(inn, seat, own, "finalize")
     room = family.order()
     ravi.page.goto(f"{family.menu}me?circle={family.id}")
     ravi.page.wait_for_url(f"**/order/{room}")
